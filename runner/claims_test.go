@@ -92,7 +92,7 @@ func asOutage(in result.Incident) result.Outage {
 		Incidents: []result.Incident{in},
 		Outages:   []result.Outage{{Kind: string(in.Side), Scope: "full", From: in.From, To: in.To}},
 	}
-	reasons.Budgets(r, []verdict.Ending{{Read: in.Side == result.ReadSide}}, [][]result.Part{nil})
+	reasons.Budgets(r, []checker.Ending{{Read: in.Side == result.ReadSide}}, [][]result.Part{nil})
 	return r.Outages[0]
 }
 

@@ -64,6 +64,6 @@ func (j job) mayAblate() bool {
 // comparesSystems reports whether an expectation looks at another system, whose history must then stay in memory.
 func comparesSystems(sc *scenarios.Scenario) bool {
 	return slices.ContainsFunc(sc.Systems, func(sys *scenarios.System) bool {
-		return slices.ContainsFunc(sys.Expect, func(e verdict.Expectation) bool { return e.Left.System != "" || len(e.Systems()) > 0 })
+		return slices.ContainsFunc(sys.Expect, func(e checker.Expectation) bool { return e.Left.System != "" || len(e.Systems()) > 0 })
 	})
 }

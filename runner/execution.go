@@ -272,14 +272,14 @@ const maxSamples = 1200
 func (x *execution) runLoad() {
 	end := x.origin + x.load.Duration
 	c, replicated := x.cluster.(models.Replicated)
-	stride := (int(x.load.Duration/verdict.Step) + maxSamples) / maxSamples
+	stride := (int(x.load.Duration/checker.Step) + maxSamples) / maxSamples
 	if stride > 1 && x.sampler != nil {
 		defer x.sampleBetweenEvents()()
 	}
 	defer x.how.task.endLoad()
 	x.meter()
 	for at := x.origin; at < end && !x.complete() && !x.stopped(); {
-		step := min(end-at, sim.Time(stride)*verdict.Step)
+		step := min(end-at, sim.Time(stride)*checker.Step)
 		at += step
 		x.traceExposed(at)
 		x.w.K.Run(at)

@@ -55,10 +55,10 @@ func (x *execution) interrupted(first func(*judged)) *judged {
 	if at <= in.Warmup {
 		in.Warmup = 0
 	}
-	in.Duration = min(in.Duration, max(at, verdict.Step)) // rates are a share of what has passed
+	in.Duration = min(in.Duration, max(at, checker.Step)) // rates are a share of what has passed
 	in.Causes = make([]string, len(x.driver.History().Lost()))
 	res := x.result()
-	verdict.Judge(in).Fill(res)
+	checker.Judge(in).Fill(res)
 	for _, name := range res.Metrics.Names() {
 		if whole, _, _ := strings.Cut(name, "."); slices.Contains(unsettled, whole) {
 			delete(res.Metrics, name)

@@ -23,7 +23,7 @@ import (
 // judged is a run with its judgement, before expectations that look at other systems are checked.
 type judged struct {
 	res      *result.Result
-	judge    *verdict.Judgement
+	judge    *checker.Judgement
 	findings []autopsy.Finding
 	first    *execution
 	watched  *sim.World // that has the traces of the lost messages, mostly a replay; nil if none was needed
@@ -41,7 +41,7 @@ type judged struct {
 	defects     []string      // the quirks behind its incidents
 
 	// The scope and the critical path of each outage of res.
-	endings []verdict.Ending
+	endings []checker.Ending
 	paths   [][]result.Part
 }
 
@@ -72,7 +72,7 @@ func (x *execution) judge() (*judged, error) {
 	if x.live == nil { // the checker and a replay take the place of the files
 		x.release()
 	}
-	first := sync.OnceValue(func() *verdict.Judgement { return verdict.Judge(in) }) // before the causes of losses are known
+	first := sync.OnceValue(func() *checker.Judgement { return checker.Judge(in) }) // before the causes of losses are known
 	walks, until := x.missingSteps(first)
 	x.walks = walks
 	if until > 0 {
@@ -90,7 +90,7 @@ func (x *execution) judge() (*judged, error) {
 	}
 	in.Broken = x.w.Trace.ViolationCount > 0
 	if missing || in.Broken {
-		out.judge = verdict.Judge(in)
+		out.judge = checker.Judge(in)
 	} else {
 		out.judge = first()
 	}
@@ -127,7 +127,7 @@ func (x *execution) judge() (*judged, error) {
 
 // findCauses reads the traces of the lost messages (design rule 8). Of those that a broker was seen to drop the
 // cause is known; the first of each kind and producer is watched for its evidence.
-func (d *judged) findCauses(in *verdict.Input, until sim.Time) error {
+func (d *judged) findCauses(in *checker.Input, until sim.Time) error {
 	x := d.first
 	in.Causes, in.Seen = make([]string, len(x.lost)), make([][]string, len(x.lost))
 	watch := []sim.MsgID{}

@@ -25,17 +25,17 @@ func (x *execution) whyDropped(id sim.MsgID) string {
 }
 
 // input is what the judge gets to see.
-func (x *execution) input() *verdict.Input {
+func (x *execution) input() *checker.Input {
 	load := &x.load
 	resources := x.resources()
-	in := &verdict.Input{
+	in := &checker.Input{
 		History: x.driver.History(), Warmup: load.Warmup, Duration: load.Duration, Ended: x.ended - x.origin,
 		Random:          x.how.random,
 		OutageThreshold: load.OutageThreshold, SLO: load.SLO, NotReady: x.notReady, NotReadyZH: x.notReadyZH,
 		Origin:   x.origin,
 		Promises: slices.Concat(x.cluster.Promises(), x.live.promises()), Mishaps: x.w.Trace.Mishaps, CutShort: x.cutShort,
 		Model: x.cluster.Metrics(), Own: x.sys.Table.Metrics,
-		Counters: verdict.Counters{
+		Counters: checker.Counters{
 			NetworkBytes:     x.atEnd.network - x.atStart.network,
 			ReplicationBytes: x.atEnd.replication - x.atStart.replication,
 			CrossZoneBytes:   x.atEnd.crossZone - x.atStart.crossZone,
@@ -107,13 +107,13 @@ func (x *execution) promisesByProducer() func(producer int) []models.Promise {
 	}
 }
 
-func (x *execution) window(f *faults.Window) verdict.FaultWindow {
-	v := verdict.FaultWindow{
+func (x *execution) window(f *faults.Window) checker.FaultWindow {
+	v := checker.FaultWindow{
 		Name: f.Name, Action: f.Action, Hosts: f.Hosts, From: f.From - x.origin, To: workload.Never,
 		TookHold: f.TookHold, Healed: f.Healed, Absorbed: f.Absorbed, Permanent: f.Permanent, Touched: f.Touched, Note: f.Text, NoteZH: f.TextZH,
 	}
 	if f.Operation {
-		v.Kind = verdict.Operation
+		v.Kind = checker.Operation
 	}
 	if f.To >= 0 {
 		v.To = f.To - x.origin

@@ -138,11 +138,11 @@ func (l *Live) Run(until sim.Time) {
 		next := l.Next()
 		step := now + Tick
 		if quiet := (next - 1) / Tick * Tick; quiet > now {
-			step = min(quiet, until, l.seen+verdict.Step)
+			step = min(quiet, until, l.seen+checker.Step)
 		}
 		l.x.w.K.Run(l.x.origin + step)
 		now = step
-		if now == l.seen+verdict.Step {
+		if now == l.seen+checker.Step {
 			l.look()
 		}
 	}
@@ -151,7 +151,7 @@ func (l *Live) Run(until sim.Time) {
 // look keeps what the series show.
 func (l *Live) look() {
 	x := l.x
-	l.seen += verdict.Step
+	l.seen += checker.Step
 	x.digests = append(x.digests, x.w.K.Digest())
 	x.sampler.Sample()
 	if c, ok := x.cluster.(models.Replicated); ok {

@@ -127,12 +127,12 @@ To regenerate this page, run 'go test ./runner -run TestPromises -update'.
 		for i, c := range p.columns {
 			tables[i] = promisesOf(t, p.model, p.usual, c)
 			for _, line := range tables[i] {
-				require.Contains(t, verdict.PromiseWords(), line.Cause, c.title)
+				require.Contains(t, checker.PromiseWords(), line.Cause, c.title)
 				require.NotEmpty(t, line.By, "%s: %s", c.title, line.Cause)
 				require.Regexp(t, `\(.+\)\.?$|\.$`, line.Why, "%s: %s", c.title, line.Cause)
 			}
 		}
-		for _, outcome := range verdict.PromiseWords() {
+		for _, outcome := range checker.PromiseWords() {
 			var causes []string
 			for _, table := range tables {
 				causes = append(causes, breakers(table, outcome)...)

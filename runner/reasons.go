@@ -57,7 +57,7 @@ func (x *execution) sampleBetweenEvents() (undo func()) {
 }
 
 // sampledUntil returns how far a served session has to be replayed for its samples. Its history exists only at its end.
-func (x *execution) sampledUntil(judgement func() *verdict.Judgement) sim.Time {
+func (x *execution) sampledUntil(judgement func() *checker.Judgement) sim.Time {
 	if x.live == nil {
 		return 0
 	}
@@ -90,7 +90,7 @@ func (d *judged) explain() {
 	}
 	if c, ok := x.cluster.(reasons.Waiter); ok && recorded != nil && recorded.Steps() > 0 && !x.how.plain {
 		windows := lookup.NewPeriods(x.inject.Windows, func(f *faults.Window) (sim.Time, sim.Time) { return f.From, max(f.From, f.To) })
-		run.Record = causes.Read(recorded, c.Waits(), func(e *sim.DomainEvent) i18n.Text { return x.describeEvent(e, windows.Touching(e.At, e.At)) })
+		run.Record = criticalpath.Read(recorded, c.Waits(), func(e *sim.DomainEvent) i18n.Text { return x.describeEvent(e, windows.Touching(e.At, e.At)) })
 	}
 	explainer := reasons.New(run, r)
 	d.defects = explainer.Incidents()

@@ -319,7 +319,7 @@ func runJob(ctx context.Context, j job, opt Options, t *task, first func(*judged
 	isTrial := opt.Advice != NoAdvice && x.equalsTrial()
 	var measured *measurement
 	if isTrial && len(x.lost)+len(x.vanished) > 0 { // a trial does not know the causes of its losses
-		measured = x.measure(verdict.Judge(x.input()))
+		measured = x.measure(checker.Judge(x.input()))
 	}
 	out, err = x.judgeAndFollow(opt.Follow)
 	if errors.Is(err, errStopped) {
@@ -354,7 +354,7 @@ func (d *judged) collectMitigations(cluster models.Cluster) {
 // check evaluates the expectations of a group of runs. Of an interrupted one those wait that look at a system of which nothing
 // is known.
 func check(jobs []job, done []*judged) {
-	bySystem, missing := map[string]*verdict.Judgement{}, map[string]bool{}
+	bySystem, missing := map[string]*checker.Judgement{}, map[string]bool{}
 	for i, j := range jobs {
 		if done[i] == nil || done[i].cut {
 			missing[j.sys.Name] = true
@@ -366,11 +366,11 @@ func check(jobs []job, done []*judged) {
 		if missing[j.sys.Name] {
 			continue
 		}
-		list := slices.DeleteFunc(slices.Clone(j.sys.Expect), func(e verdict.Expectation) bool {
+		list := slices.DeleteFunc(slices.Clone(j.sys.Expect), func(e checker.Expectation) bool {
 			ofOtherSeed := e.Seed != nil && *e.Seed != j.seed
 			return ofOtherSeed || missing[e.Left.System] || (e.Right != nil && missing[e.Right.System])
 		})
-		done[i].judge.Check(done[i].res, list, func(system string) *verdict.Judgement { return bySystem[system] })
+		done[i].judge.Check(done[i].res, list, func(system string) *checker.Judgement { return bySystem[system] })
 	}
 	for _, d := range done {
 		if d != nil {

@@ -62,7 +62,7 @@ func (x *execution) limitSteps() {
 }
 
 // missingSteps returns the periods whose steps a replay has to record, and how far it has to go; 0 if none is needed.
-func (x *execution) missingSteps(judgement func() *verdict.Judgement) (walks []period, until sim.Time) {
+func (x *execution) missingSteps(judgement func() *checker.Judgement) (walks []period, until sim.Time) {
 	if _, ok := x.cluster.(reasons.Waiter); !ok || x.how.plain {
 		return nil, 0
 	}

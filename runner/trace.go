@@ -188,7 +188,7 @@ func (x *execution) accuse(b *result.Biography, id sim.MsgID) {
 	if tableOf := x.promisesByProducer(); tableOf != nil && tableOf(int(id.Producer())) != nil {
 		table = tableOf(int(id.Producer()))
 	}
-	if p := verdict.Promised(table, f.Cause, x.driver.History().Send(id).Status, f.Seen); p != nil {
+	if p := checker.Promised(table, f.Cause, x.driver.History().Send(id).Status, f.Seen); p != nil {
 		b.Class, b.By, b.Why, b.WhyZH = result.Class(p.Class.String()), p.By, p.Sentence(), p.SentenceZH()
 	}
 }

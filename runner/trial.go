@@ -103,10 +103,10 @@ func (ts *trials) run(ctx context.Context, sc *scenarios.Scenario, sys *scenario
 	if x.stopped() {
 		return &measurement{}
 	}
-	return x.measure(verdict.Judge(x.input()))
+	return x.measure(checker.Judge(x.input()))
 }
 
-func (x *execution) measure(j *verdict.Judgement) *measurement {
+func (x *execution) measure(j *checker.Judgement) *measurement {
 	if len(j.InvalidReasons()) > 0 || x.w.Trace.ViolationCount > 0 {
 		return &measurement{}
 	}

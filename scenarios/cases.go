@@ -266,7 +266,7 @@ func (s *Scenario) warnOfDroppedLoad(d *decoder, base, own *node, path string) {
 
 // warnOfDroppedChecks warns of each check that a list of the case replaces, if the case does not check that metric of a selected system.
 func (s *Scenario) warnOfDroppedChecks(d *decoder, base, own *node, path string) {
-	kept := map[string][]verdict.Expectation{}
+	kept := map[string][]checker.Expectation{}
 	for _, key := range own.names() {
 		kept[key] = s.parseChecks(own.get(key))
 	}
@@ -290,15 +290,15 @@ func (s *Scenario) warnOfDroppedChecks(d *decoder, base, own *node, path string)
 }
 
 // checksMetric reports whether one of the checks is about a metric. A check of one part or scope does not stand for the whole.
-func checksMetric(checks []verdict.Expectation, want verdict.Ref) bool {
-	return slices.ContainsFunc(checks, func(e verdict.Expectation) bool {
+func checksMetric(checks []checker.Expectation, want checker.Ref) bool {
+	return slices.ContainsFunc(checks, func(e checker.Expectation) bool {
 		got := e.Left
 		return got.Metric.Name == want.Metric.Name && cmp.Or(got.Part, want.Part) == want.Part && cmp.Or(got.Scope, want.Scope) == want.Scope
 	})
 }
 
 // parseChecks returns the checks of a list, which may be nil, without their phases. Load has already reported their problems.
-func (s *Scenario) parseChecks(n *node) (checks []verdict.Expectation) {
+func (s *Scenario) parseChecks(n *node) (checks []checker.Expectation) {
 	if n == nil {
 		return nil
 	}

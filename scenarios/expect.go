@@ -50,8 +50,8 @@ func (c *schedule) expectations(root *object, ops []faults.Operation) {
 }
 
 // expectation reads one check, short or long.
-func (c *schedule) expectation(n *node, path string, phases []string) (verdict.Expectation, bool) {
-	var e verdict.Expectation
+func (c *schedule) expectation(n *node, path string, phases []string) (checker.Expectation, bool) {
+	var e checker.Expectation
 	check := n
 	var during, after string
 	var long *object
@@ -72,7 +72,7 @@ func (c *schedule) expectation(n *node, path string, phases []string) (verdict.E
 		return e, false
 	}
 	because, seed := e.Because, e.Seed
-	e, err := verdict.ParseExpectation(result.Plain(check.text), c.metricNames()...)
+	e, err := checker.ParseExpectation(result.Plain(check.text), c.metricNames()...)
 	if err == nil {
 		err = e.Within(during, after)
 	}
@@ -107,7 +107,7 @@ func (c *schedule) metricNames() []string {
 }
 
 // attach gives the check to the systems that it is for, if they can be judged by it.
-func (c *schedule) attach(e verdict.Expectation, under string, n *node, path string) {
+func (c *schedule) attach(e checker.Expectation, under string, n *node, path string) {
 	for _, name := range e.Systems() {
 		if !slices.Contains(c.names, name) {
 			c.d.failHint(n.at, path, c.d.nearest(name, c.names), "there is no system %s", quoted(name))
@@ -152,7 +152,7 @@ func (c *schedule) named(name string) *System {
 }
 
 // fits says whether a system has the metric and what it is narrowed to.
-func (c *schedule) fits(s *System, ref verdict.Ref, all bool, n *node, path string) bool {
+func (c *schedule) fits(s *System, ref checker.Ref, all bool, n *node, path string) bool {
 	m := ref.Metric
 	if m.Model && !s.counts(m.Name) {
 		if !all {
@@ -198,7 +198,7 @@ func (s *System) reads() bool {
 }
 
 // scope checks what `of` names.
-func (c *schedule) scope(s *System, sc verdict.Scope, n *node, path string) bool {
+func (c *schedule) scope(s *System, sc checker.Scope, n *node, path string) bool {
 	before := len(c.d.problems)
 	switch {
 	case sc.Name == "":

@@ -17,10 +17,10 @@ func (s *Scenario) HasChecks() bool {
 // ImplyChecks gives the check `problems == 0` to each system that has none. One that names another seed than the scenario's may never
 // run, so it does not count.
 func (s *Scenario) ImplyChecks() {
-	runs := func(e verdict.Expectation) bool { return e.Seed == nil || *e.Seed == s.Seed }
+	runs := func(e checker.Expectation) bool { return e.Seed == nil || *e.Seed == s.Seed }
 	for _, sys := range s.Systems {
 		if !slices.ContainsFunc(sys.Expect, runs) {
-			sys.Expect = append(sys.Expect, verdict.NoProblems())
+			sys.Expect = append(sys.Expect, checker.NoProblems())
 		}
 	}
 }

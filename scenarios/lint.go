@@ -132,7 +132,7 @@ var spans = []string{"write_outage", "read_outage", "write_outage_partial", "rea
 
 // says checks that a check can fail in this system: that its fault happens there, that its bound is inside of
 // what a run can give.
-func (c *schedule) says(s *System, e verdict.Expectation, n *node, path string) bool {
+func (c *schedule) says(s *System, e checker.Expectation, n *node, path string) bool {
 	for _, name := range []string{e.During, e.After, faultScope(e.Left)} {
 		if spec, ok := c.specs[name]; ok && !concerns(spec, s.Name) {
 			if !e.All {
@@ -150,22 +150,22 @@ func (c *schedule) says(s *System, e verdict.Expectation, n *node, path string) 
 	}
 	window := result.Seconds(int64(c.duration - c.warmup))
 	switch m := e.Left.Metric.Name; {
-	case slices.Contains(spans, m) && ((e.Op == verdict.LessEqual && e.Low.Cmp(window) >= 0) || (e.Op == verdict.Less && e.Low.Cmp(window) > 0) ||
-		e.Op == verdict.In && e.Low <= 0 && e.High.Cmp(window) >= 0):
+	case slices.Contains(spans, m) && ((e.Op == checker.LessEqual && e.Low.Cmp(window) >= 0) || (e.Op == checker.Less && e.Low.Cmp(window) > 0) ||
+		e.Op == checker.In && e.Low <= 0 && e.High.Cmp(window) >= 0):
 		c.d.fail(n.at, path, "%s: this check can never fail, because the measurement window is %s long", quoted(e.Check), c.duration-c.warmup)
 		return false
-	case slices.Contains(spans, m) && ((e.Op == verdict.Greater && e.Low.Cmp(window) >= 0) ||
-		((e.Op == verdict.GreaterEqual || e.Op == verdict.In) && e.Low.Cmp(window) > 0)):
+	case slices.Contains(spans, m) && ((e.Op == checker.Greater && e.Low.Cmp(window) >= 0) ||
+		((e.Op == checker.GreaterEqual || e.Op == checker.In) && e.Low.Cmp(window) > 0)):
 		c.d.fail(n.at, path, "%s: this check can never pass, because the measurement window is %s long", quoted(e.Check), c.duration-c.warmup)
 		return false
-	case m == "failover" && !e.All && (e.Op == verdict.Less || e.Op == verdict.LessEqual) && !c.faulty(s):
+	case m == "failover" && !e.All && (e.Op == checker.Less || e.Op == checker.LessEqual) && !c.faulty(s):
 		c.d.fail(n.at, path, "%s: this check can never fail, because no fault applies to %s", quoted(e.Check), s.Name)
 		return false
 	}
 	return true
 }
 
-func faultScope(r verdict.Ref) string {
+func faultScope(r checker.Ref) string {
 	if r.Scope.Kind == "fault" {
 		return r.Scope.Name
 	}

@@ -38,7 +38,7 @@ func TestClaims(t *testing.T) {
 			}
 			at := slices.IndexFunc(s.Systems, func(y *System) bool { return y.Name == c.Shown.System })
 			require.GreaterOrEqual(t, at, 0, c.Shown.System)
-			require.True(t, slices.ContainsFunc(s.Systems[at].Expect, func(x verdict.Expectation) bool { return x.Check == c.Shown.Check }), c.Shown.Check)
+			require.True(t, slices.ContainsFunc(s.Systems[at].Expect, func(x checker.Expectation) bool { return x.Check == c.Shown.Check }), c.Shown.Check)
 		})
 	}
 }

@@ -18,7 +18,7 @@ type System struct {
 	Set     *models.Resolved
 	Streams []models.Stream
 	Hosts   []string // servers, coordinators included
-	Expect  []verdict.Expectation
+	Expect  []checker.Expectation
 	// NotSimulated names settings of the real cluster that the scenario leaves out; see Scenario.Caveats.
 	NotSimulated []string
 	// AssumedVersion says that the version is the default one, or is marked as a guess.

@@ -65,15 +65,15 @@ func parseIP(address string) net.IP {
 }
 
 // advertised returns the address that clients are given for a listener.
-func (l *listener) advertised() (gate.Address, error) {
+func (l *listener) advertised() (gateway.Address, error) {
 	opt, port := &l.s.opt, l.addr.Port
 	if opt.AdvertisedPort != 0 {
 		port = opt.AdvertisedPort + l.number
 	}
 	if port < 1 || port > maxPort {
-		return gate.Address{}, i18n.Errorf("cannot advertise port %s: expected 1 to 65535", strconv.Itoa(port))
+		return gateway.Address{}, i18n.Errorf("cannot advertise port %s: expected 1 to 65535", strconv.Itoa(port))
 	}
-	return gate.Address{Host: opt.Host(), Port: int32(port)}, nil
+	return gateway.Address{Host: opt.Host(), Port: int32(port)}, nil
 }
 
 // listenControl opens the port of the control endpoint, and returns its URL for programs on this machine.

@@ -27,13 +27,13 @@ type plan struct {
 	before   bool // it starts before its request leaves the client
 	// While it has armed hosts, servers or clients, the fault waits for their next request of this kind. A lose-ack
 	// applies to every one before until, unless that is 0.
-	request     gate.Request
+	request     gateway.Request
 	armed       []*sim.Host
 	until       sim.Time
 	cancelDelay func() // of the time between the request and the fault; may be nil
 
-	hold sim.Time     // see holdKey
-	held *gate.Client // whose deliveries it has held back for its next start
+	hold sim.Time        // see holdKey
+	held *gateway.Client // whose deliveries it has held back for its next start
 }
 
 // order carries out a command. done is called once, when the command has started, is scheduled, or is rejected.
@@ -106,7 +106,7 @@ func (s *stage) newPlan(text string, c Command, spec *faults.Spec) *plan {
 	p := &plan{name: text, pending: !optional, spec: spec, losesAck: c.Do == loseAck, request: c.Request(), before: c.With[beforeKey] != ""}
 	p.hold = c.hold()
 	if p.losesAck {
-		p.request = cmp.Or(p.request, gate.Produce)
+		p.request = cmp.Or(p.request, gateway.Produce)
 	}
 	p.failed = func(err error) {
 		if err != nil && !optional {

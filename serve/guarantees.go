@@ -29,7 +29,7 @@ func applicationChoices() (lines []models.Promise) {
 		autopsy.Retention)
 	allow("The client decides which messages it reads, when and how often. The protocol does not show whether this behaviour was intended.",
 		"skipped", "duplicate", "reordered", "offset-backwards")
-	for _, cause := range append(slices.Clone(autopsy.Causes), verdict.Unexplained) {
+	for _, cause := range append(slices.Clone(autopsy.Causes), checker.Unexplained) {
 		line := models.Allow(models.Circumstance("a cause that mqsim cannot tell"), "mqsim serve",
 			"The message was routed to several queues and lost in one of them. mqsim traces a message, not each of its copies, so it cannot tell which setting allowed the loss.",
 			history.SeveralQueues)

@@ -126,7 +126,7 @@ func (s *Server) enter(in *input) {
 	in.at = s.stage.live.Now()
 	recorded := *in
 	if in.kind == frame {
-		recorded.data = s.stage.gate.(gate.Redactor).Redact(in.conn, in.data)
+		recorded.data = s.stage.gate.(gateway.Redactor).Redact(in.conn, in.data)
 	}
 	s.rec.put(&recorded)
 	s.stage.apply(in, in.done)

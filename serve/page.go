@@ -16,7 +16,7 @@ import (
 // Page shows served clusters in a browser of this machine, side by side and live, and lets clicks break and heal them. As long
 // as nobody has it open, nobody looks at the clusters.
 type Page struct {
-	site    *local.Site
+	site    *localserver.Site
 	servers []*Server
 	films   []*runner.Film
 	mu      sync.Mutex // one look at a time
@@ -26,13 +26,13 @@ type Page struct {
 
 // OpenPage opens the page at a free port of the loopback address.
 func OpenPage(servers ...*Server) (*Page, error) {
-	l, err := local.Listen(0)
+	l, err := localserver.Listen(0)
 	if err != nil {
 		return nil, err
 	}
 	ctx, stop := context.WithCancel(context.Background())
 	p := &Page{servers: servers, films: make([]*runner.Film, len(servers)), stop: stop, over: make(chan struct{})}
-	p.site = local.New(l, http.HandlerFunc(p.route))
+	p.site = localserver.New(l, http.HandlerFunc(p.route))
 	go p.serve(ctx, l)
 	return p, nil
 }
@@ -74,7 +74,7 @@ type Click struct {
 }
 
 func (p *Page) route(w http.ResponseWriter, r *http.Request) {
-	if !local.Allow(w, r, "/order") {
+	if !localserver.Allow(w, r, "/order") {
 		return
 	}
 	switch r.URL.Path {
@@ -82,14 +82,14 @@ func (p *Page) route(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "text/html; charset=utf-8")
 		_, _ = w.Write([]byte(page.Live())) // who asked may have gone
 	case "/orders":
-		local.Reply(w, r, Orders())
+		localserver.Reply(w, r, Orders())
 	case "/view":
 		v, err := p.look()
 		if err != nil {
 			refuse(w, r, http.StatusGone, err)
 			return
 		}
-		local.Reply(w, r, v)
+		localserver.Reply(w, r, v)
 	case "/order":
 		p.order(w, r)
 	default:
@@ -99,7 +99,7 @@ func (p *Page) route(w http.ResponseWriter, r *http.Request) {
 
 func (p *Page) order(w http.ResponseWriter, r *http.Request) {
 	var c Click
-	if !local.Read(w, r, 1<<16, &c) {
+	if !localserver.Read(w, r, 1<<16, &c) {
 		return
 	}
 	for _, s := range p.servers {
@@ -108,7 +108,7 @@ func (p *Page) order(w http.ResponseWriter, r *http.Request) {
 				refuse(w, r, http.StatusConflict, err)
 				return
 			}
-			local.Reply(w, r, struct{}{})
+			localserver.Reply(w, r, struct{}{})
 			return
 		}
 	}
@@ -140,10 +140,10 @@ func (p *Page) look() (*View, error) {
 }
 
 // audience is what a gateway knows of its clients, as a film asks for it.
-type audience struct{ gate.Gateway }
+type audience struct{ gateway.Gateway }
 
 func (a audience) Counts(tenth int64) (due, acked, rejected, unknown int64) {
-	if g, ok := a.Gateway.(gate.Watched); ok {
+	if g, ok := a.Gateway.(gateway.Watched); ok {
 		c := g.Counts(tenth)
 		return c.Due, c.Acked, c.Rejected, c.Unknown
 	}
@@ -151,15 +151,15 @@ func (a audience) Counts(tenth int64) (due, acked, rejected, unknown int64) {
 }
 
 func (a audience) Clients(visit func(runner.OutsideClient)) {
-	if g, ok := a.Gateway.(gate.Watched); ok {
-		g.Work(func(w gate.Work) {
+	if g, ok := a.Gateway.(gateway.Watched); ok {
+		g.Work(func(w gateway.Work) {
 			visit(runner.OutsideClient{Host: w.Client.Host, Writes: w.Writes, Here: w.Client.Here(), Stream: w.Stream, Group: w.Group, Waits: w.Waits})
 		})
 	}
 }
 
 func (a audience) Reads(visit func(group string, stream int, partition int32, next int64)) {
-	if g, ok := a.Gateway.(gate.Watched); ok {
-		g.Positions(func(p gate.Position) { visit(p.Group, p.Stream, p.Partition, p.Next) })
+	if g, ok := a.Gateway.(gateway.Watched); ok {
+		g.Positions(func(p gateway.Position) { visit(p.Group, p.Stream, p.Partition, p.Next) })
 	}
 }

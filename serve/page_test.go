@@ -27,7 +27,7 @@ func ask(t *testing.T, p *Page, method, path, body string) (int, string) {
 	t.Helper()
 	r, err := http.NewRequestWithContext(t.Context(), method, "http://127.0.0.1:"+p.site.Port+path, strings.NewReader(body))
 	require.NoError(t, err)
-	r.Header.Set(local.TokenHeader, p.site.Token)
+	r.Header.Set(localserver.TokenHeader, p.site.Token)
 	r.Header.Set("Content-Type", "application/json")
 	answer, err := http.DefaultClient.Do(r)
 	require.NoError(t, err)

@@ -57,7 +57,7 @@ func (p *player) conn(id uint32) *played {
 
 // Answer is what the cluster tells a client that is not there.
 func (p *player) Answer(conn uint32, _ []byte, sense uint32) {
-	if sense != gate.Aside {
+	if sense != gateway.Aside {
 		p.told(conn, sense)
 	}
 }
@@ -72,7 +72,7 @@ func (p *player) told(id uint32, sense uint32) {
 }
 
 func (p *player) compare(id uint32, c *played, i int) {
-	if i < len(c.want) && i < len(c.got) && c.want[i] != c.got[i] && c.got[i] != gate.Any && p.misfit.IsZero() {
+	if i < len(c.want) && i < len(c.got) && c.want[i] != c.got[i] && c.got[i] != gateway.Any && p.misfit.IsZero() {
 		p.misfit = i18n.Textf("at %s the response on connection %d differs from the recorded one", p.s.live.Now(), id)
 	}
 }

@@ -20,31 +20,31 @@ import (
 // protocol is what the clients of a model speak.
 type protocol struct {
 	product string
-	framing gate.Framing
+	framing gateway.Framing
 	port    int // of the first server, by default
 	most    int // servers of a healthy cluster
 	// requests are those that a fault can wait for.
-	requests []gate.Request
+	requests []gateway.Request
 	// system is the scenario's entry for a healthy cluster, before --set changes it.
 	system func(o *Options) string
 	// join makes a list of addresses as clients are configured with it.
 	join func(addresses []string) string
-	open func(w *sim.World, c models.Cluster, opt gate.Options, out gate.Sink) gate.Gateway
+	open func(w *sim.World, c models.Cluster, opt gateway.Options, out gateway.Sink) gateway.Gateway
 }
 
 // protocols by model.
 var protocols = map[string]protocol{
 	"kafka": {
 		product: "Kafka", framing: kafkagate.Framing, port: DefaultPort, most: 100, join: commas,
-		requests: []gate.Request{gate.Produce, gate.Commit, gate.EndTransaction, gate.Heartbeat, gate.Delivery},
+		requests: []gateway.Request{gateway.Produce, gateway.Commit, gateway.EndTransaction, gateway.Heartbeat, gateway.Delivery},
 		system:   kafkaSystem,
-		open: func(w *sim.World, c models.Cluster, opt gate.Options, out gate.Sink) gate.Gateway {
+		open: func(w *sim.World, c models.Cluster, opt gateway.Options, out gateway.Sink) gateway.Gateway {
 			return kafkagate.New(w, c.(*kafka.Cluster), opt, out)
 		},
 	},
 	"rabbitmq": {
 		product: "RabbitMQ", framing: rabbitgate.Framing, port: 19672, most: 100, join: commas,
-		requests: []gate.Request{gate.Produce, gate.Ack, gate.Delivery},
+		requests: []gateway.Request{gateway.Produce, gateway.Ack, gateway.Delivery},
 		system: func(o *Options) string {
 			policy := ", policy: {ha-mode: all, ha-sync-mode: automatic}"
 			if o.Definitions != "" || o.runsAtLeast(rabbitmq.Model{}, "4.0") { // 4.0 has no mirrors
@@ -52,18 +52,18 @@ var protocols = map[string]protocol{
 			}
 			return fmt.Sprintf("{nodes: %d%s}", o.Brokers, policy)
 		},
-		open: func(w *sim.World, c models.Cluster, opt gate.Options, out gate.Sink) gate.Gateway {
+		open: func(w *sim.World, c models.Cluster, opt gateway.Options, out gateway.Sink) gateway.Gateway {
 			return rabbitgate.New(w, c.(*rabbitmq.Cluster), opt, out)
 		},
 	},
 	"rocketmq": {
 		product: "RocketMQ", framing: rocketgate.Framing, port: 19876, most: 20,
-		requests: []gate.Request{gate.Produce, gate.Ack, gate.Delivery},
+		requests: []gateway.Request{gateway.Produce, gateway.Ack, gateway.Delivery},
 		join:     func(addresses []string) string { return strings.Join(addresses, ";") },
 		system: func(o *Options) string {
 			return fmt.Sprintf("{brokerGroups: %d, slaves: 1}", o.Brokers)
 		},
-		open: func(w *sim.World, c models.Cluster, opt gate.Options, out gate.Sink) gate.Gateway {
+		open: func(w *sim.World, c models.Cluster, opt gateway.Options, out gateway.Sink) gateway.Gateway {
 			return rocketgate.New(w, c.(*rocketmq.Cluster), opt, out)
 		},
 	},

@@ -70,7 +70,7 @@ func (s *stage) clientNames() *strings.Replacer {
 
 // evaluation keeps the report behind a gateway's history.
 type evaluation struct {
-	gate.Gateway
+	gateway.Gateway
 	report *history.Report
 }
 

@@ -232,7 +232,7 @@ func (s *Server) State() (out State, err error) {
 }
 
 // Usage returns how clients have used the cluster so far.
-func (s *Server) Usage() (out gate.Usage, err error) {
+func (s *Server) Usage() (out gateway.Usage, err error) {
 	err = s.Between(func(*runner.Live) { out = s.stage.net.Usage() })
 	return out, err
 }
@@ -278,7 +278,7 @@ func (s *Server) Schedule(c Command) error {
 
 // Answer records a response of the gateway and sends it to its client.
 func (s *Server) Answer(conn uint32, frame []byte, sense uint32) {
-	if sense != gate.Aside {
+	if sense != gateway.Aside {
 		s.rec.put(&input{at: s.stage.live.Now(), kind: answered, conn: conn, sense: sense})
 	}
 	if p, ok := s.peers.Load(conn); ok && len(frame) > 0 {

@@ -39,7 +39,7 @@ type head struct {
 	// Epoch is the wall clock of the world's beginning, in milliseconds since 1970.
 	Epoch int64 `json:"epoch"`
 	// Addresses are what clients are told to reach the doors by.
-	Addresses []gate.Address    `json:"addresses"`
+	Addresses []gateway.Address `json:"addresses"`
 	MaxBytes  int64             `json:"max_bytes"`
 	Users     map[string]string `json:"users,omitempty"`
 	VHosts    []string          `json:"vhosts,omitempty"`
@@ -87,8 +87,8 @@ type stage struct {
 	head  *head
 	live  *runner.Live
 	proto *protocol
-	gate  gate.Gateway
-	net   *gate.Net // the part of the gateway that all protocols share
+	gate  gateway.Gateway
+	net   *gateway.Net // the part of the gateway that all protocols share
 
 	plans  []*plan
 	queue  recoveryQueue
@@ -125,10 +125,10 @@ func (h *head) prepare(c models.Cluster) error {
 }
 
 // enter puts a gateway in front of a world that is at t = 0.
-func (h *head) enter(live *runner.Live, out gate.Sink, lang string, log func(string)) *stage {
+func (h *head) enter(live *runner.Live, out gateway.Sink, lang string, log func(string)) *stage {
 	p := protocols[live.Model()]
 	s := &stage{head: h, live: live, proto: &p}
-	opt := gate.Options{Addresses: h.Addresses, MaxBytes: h.MaxBytes, Log: log, Lang: lang, DropResponse: s.dropAck, OnRequest: s.onRequest,
+	opt := gateway.Options{Addresses: h.Addresses, MaxBytes: h.MaxBytes, Log: log, Lang: lang, DropResponse: s.dropAck, OnRequest: s.onRequest,
 		Users: h.Users, VHosts: h.VHosts, Settings: gatewaySettings(h.Set), MayLose: s.mayLose(), Legacy: h.Revision < 2, FetchByName: h.Revision < 5}
 	_, isReplay := out.(*player)
 	opt.Redacted = isReplay && h.Revision >= 6
@@ -136,12 +136,12 @@ func (h *head) enter(live *runner.Live, out gate.Sink, lang string, log func(str
 		opt.NewClient = live.Faults().Adopt
 	}
 	g := p.open(live.World(), live.Cluster(), opt, out)
-	s.gate, s.net = g, g.(interface{ Network() *gate.Net }).Network()
+	s.gate, s.net = g, g.(interface{ Network() *gateway.Net }).Network()
 	if h.Definitions != nil {
 		g.(*rabbitgate.Gateway).Adopt(h.Definitions)
 	}
 	for h.Addresses != nil && len(h.Addresses) < len(g.Doors()) { // a recording plays with more servers than it was made with
-		h.Addresses = append(h.Addresses, gate.Address{Host: "127.0.0.1"})
+		h.Addresses = append(h.Addresses, gateway.Address{Host: "127.0.0.1"})
 		g.Reach(h.Addresses)
 	}
 	s.admitWorkers()

@@ -53,7 +53,7 @@ func (s *stage) state() State {
 		FirstMessage: seconds(first), LastMessage: seconds(last)}
 	for _, h := range s.live.Cluster().Servers() {
 		x := Host{Name: h.Name, State: stateOf(h), Booting: isBooting(h)}
-		if i := slices.IndexFunc(s.gate.Doors(), func(d gate.Door) bool { return d.Host == h }); i >= 0 {
+		if i := slices.IndexFunc(s.gate.Doors(), func(d gateway.Door) bool { return d.Host == h }); i >= 0 {
 			x.Address = s.head.address(i)
 		}
 		if x.State != "running" {

@@ -22,8 +22,8 @@ const (
 var triggerKeys = []string{duringKey, beforeKey, afterKey, holdKey}
 
 // Request returns the kind of request that a fault waits for, or "".
-func (c Command) Request() gate.Request {
-	return gate.Request(cmp.Or(c.With[duringKey], c.With[beforeKey]))
+func (c Command) Request() gateway.Request {
+	return gateway.Request(cmp.Or(c.With[duringKey], c.With[beforeKey]))
 }
 
 // hold returns the value of holdKey, or 0 if that is no duration.
@@ -39,7 +39,7 @@ func (c Command) checkHold() error {
 		return i18n.Errorf("hold=%s: expected a positive duration of at most 1h", value)
 	case c.Do == loseAck:
 		return i18n.Errorf("%s cannot be combined with %s", holdKey, loseAck)
-	case r != gate.Commit && r != gate.Ack:
+	case r != gateway.Commit && r != gateway.Ack:
 		return i18n.Errorf("hold needs a fault that waits for a commit or an ack, as with during=ack")
 	}
 	return nil
@@ -62,7 +62,7 @@ func (s *stage) checkTriggers(c Command) error {
 	}
 	var kinds []string
 	for _, r := range s.proto.requests {
-		if (c.Do != loseAck || r.Acknowledged()) && (key == duringKey || r != gate.Delivery) {
+		if (c.Do != loseAck || r.Acknowledged()) && (key == duringKey || r != gateway.Delivery) {
 			kinds = append(kinds, string(r))
 		}
 	}
@@ -85,7 +85,7 @@ func (s *stage) arm(p *plan, done func(error)) {
 }
 
 // awaited returns the end of a connection at which a plan waits for such a request, or nil.
-func (s *stage) awaited(p *plan, c *gate.Conn, r gate.Request) *sim.Host {
+func (s *stage) awaited(p *plan, c *gateway.Conn, r gateway.Request) *sim.Host {
 	if p.request != r || (p.until != 0 && s.live.Now() >= p.until) {
 		return nil
 	}
@@ -98,7 +98,7 @@ func (s *stage) awaited(p *plan, c *gate.Conn, r gate.Request) *sim.Host {
 }
 
 // onRequest starts the faults that wait for this request, before it leaves or at a random point of its round trip.
-func (s *stage) onRequest(c *gate.Conn, r gate.Request) {
+func (s *stage) onRequest(c *gateway.Conn, r gateway.Request) {
 	for _, p := range s.plans {
 		host := s.awaited(p, c, r)
 		if host == nil || p.losesAck {
@@ -128,7 +128,7 @@ func (s *stage) onRequest(c *gate.Conn, r gate.Request) {
 
 // dropAck reports whether an armed lose-ack takes the acknowledgement that c is about to receive. If so, it resets the
 // connections between that client and its broker, which is the fault that the report shows.
-func (s *stage) dropAck(c *gate.Conn, r gate.Request) bool {
+func (s *stage) dropAck(c *gateway.Conn, r gateway.Request) bool {
 	i := slices.IndexFunc(s.plans, func(p *plan) bool { return p.losesAck && s.awaited(p, c, r) != nil })
 	if i < 0 {
 		return false

@@ -17,8 +17,8 @@ import (
 // worker is a process of the application. It reaches the servers on loopback ports of its own, so its connections belong
 // to its host in the world, whatever names its clients give themselves.
 type worker struct {
-	Name      string         `json:"name"`
-	Addresses []gate.Address `json:"addresses"` // by door
+	Name      string            `json:"name"`
+	Addresses []gateway.Address `json:"addresses"` // by door
 }
 
 func workersNamed(names []string) (all []worker) {
@@ -60,7 +60,7 @@ func (s *Server) listenForWorkers() (err error) {
 				return err
 			}
 			s.listeners = append(s.listeners, l)
-			w.Addresses = append(w.Addresses, gate.Address{Host: l.addr.IP.String(), Port: int32(l.addr.Port)})
+			w.Addresses = append(w.Addresses, gateway.Address{Host: l.addr.IP.String(), Port: int32(l.addr.Port)})
 		}
 		s.stage.net.ReachAs(w.Name, w.Addresses)
 	}

@@ -82,7 +82,7 @@ func TestAWorkerHasItsOwnPortsAndFollowsItsFaults(t *testing.T) {
 	}
 	usage, err := s.Usage()
 	require.NoError(t, err)
-	require.Equal(t, map[string][]gate.Request{"test": {gate.Produce, gate.Delivery}, "billing": {gate.Delivery}}, usage.Clients)
+	require.Equal(t, map[string][]gateway.Request{"test": {gateway.Produce, gateway.Delivery}, "billing": {gateway.Delivery}}, usage.Clients)
 
 	f, err := s.Stop()
 	require.NoError(t, err)
@@ -108,7 +108,7 @@ func TestARocketMQWorkerIsRoutedToItsOwnPorts(t *testing.T) {
 	require.NoError(t, binary.Read(c, binary.BigEndian, &size))
 	route, err := io.ReadAll(io.LimitReader(c, int64(size)))
 	require.NoError(t, err)
-	master := slices.IndexFunc(s.stage.gate.Doors(), func(d gate.Door) bool { return d.Host.Name == "broker-a-0" })
+	master := slices.IndexFunc(s.stage.gate.Doors(), func(d gateway.Door) bool { return d.Host.Name == "broker-a-0" })
 	require.Contains(t, string(route), `"0":"127.0.0.1:`+strconv.Itoa(int(s.head.Workers[0].Addresses[master].Port)))
 }
 

@@ -171,7 +171,7 @@ func TestPromises(t *testing.T) {
 		for words, by := range c.want {
 			f := strings.Fields(words)
 			got := ""
-			if p := verdict.Promised(list, f[0], 0, f[1:]); p != nil {
+			if p := checker.Promised(list, f[0], 0, f[1:]); p != nil {
 				got = p.By
 			}
 			if got != by {

@@ -23,7 +23,7 @@ func TestFailedMessagesAreSkipped(t *testing.T) {
 		b := newBench(t, c.setup)
 		b.at(2 * sim.Second)
 		why := ""
-		if p := verdict.Promised(b.c.Promises(), "skipped", 0, []string{models.PassedOver, models.ProcessingFailed, models.AfterFailure}); p != nil {
+		if p := checker.Promised(b.c.Promises(), "skipped", 0, []string{models.PassedOver, models.ProcessingFailed, models.AfterFailure}); p != nil {
 			why = p.Why
 		}
 		if (c.has == "" && why != "") || !strings.Contains(why, c.has) {
@@ -124,7 +124,7 @@ func TestSafeControllerSettingsExcuseNothingWithoutEvidence(t *testing.T) {
 	b := newBench(t, setup{seed: 1, version: "5.5", mode: "controller", rate: 5, duration: sim.Second, broker: []models.Entry{
 		{Name: "allAckInSyncStateSet", Value: "true"}, {Name: "minInSyncReplicas", Value: "2"}, {Name: "enableElectUncleanMaster", Value: "true"}}})
 	for _, cause := range []string{"truncated-by-new-leader", "unreplicated-tail", "stranded", "uncommitted-read", "offset-backwards"} {
-		require.Nil(t, verdict.Promised(b.c.Promises(), cause, 0, nil), cause)
+		require.Nil(t, checker.Promised(b.c.Promises(), cause, 0, nil), cause)
 	}
-	require.Equal(t, "#9942", verdict.Promised(b.c.Promises(), "stranded", 0, []string{broker.SharedEpoch}).By)
+	require.Equal(t, "#9942", checker.Promised(b.c.Promises(), "stranded", 0, []string{broker.SharedEpoch}).By)
 }

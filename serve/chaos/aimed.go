@@ -17,7 +17,7 @@ import (
 // combinations.
 type Campaign struct {
 	g           *Generator
-	usage       gate.Usage
+	usage       gateway.Usage
 	short, long time.Duration // shorter and longer than the clients' timeouts
 	singles     []single
 }
@@ -50,7 +50,7 @@ const (
 )
 
 // Aim returns the campaign for an application that used the cluster in this way when nothing failed.
-func (g *Generator) Aim(usage gate.Usage) *Campaign {
+func (g *Generator) Aim(usage gateway.Usage) *Campaign {
 	c := &Campaign{g: g, usage: usage, short: shortFault, long: 2 * failover}
 	for _, timeout := range usage.Timeouts {
 		if d := time.Duration(timeout); d <= longestTimeout {
@@ -75,29 +75,29 @@ func (c *Campaign) targets() [][]single {
 	}
 	switch c.g.model {
 	case "kafka":
-		server("partition leader", during(gate.Produce), "isolate", "power-loss")
+		server("partition leader", during(gateway.Produce), "isolate", "power-loss")
 		// A client that commits only when it closes still sends heartbeats.
-		if p := c.usage.Requests[gate.Commit]; p.First > 0 && p.First < c.usage.Deliveries.Last {
-			server("group coordinator", during(gate.Commit))
+		if p := c.usage.Requests[gateway.Commit]; p.First > 0 && p.First < c.usage.Deliveries.Last {
+			server("group coordinator", during(gateway.Commit))
 		} else {
-			server("group coordinator", during(gate.Heartbeat))
+			server("group coordinator", during(gateway.Heartbeat))
 		}
-		server("transaction coordinator", during(gate.EndTransaction))
+		server("transaction coordinator", during(gateway.EndTransaction))
 		if len(c.g.brokers) > 1 {
 			lists = append(lists, c.each(i18n.T("follower replica"), at("replica"), "pause", "kill"))
 		}
 	case "rabbitmq":
-		server("publisher's node", during(gate.Produce), "power-loss")
-		server("consumer's node", during(gate.Ack))
+		server("publisher's node", during(gateway.Produce), "power-loss")
+		server("consumer's node", during(gateway.Ack))
 		server("queue leader", at("primary"), "isolate")
 	default:
-		server("master broker", during(gate.Produce), "isolate", "power-loss")
+		server("master broker", during(gateway.Produce), "isolate", "power-loss")
 		server("name server", at("namesrv-1"))
 	}
 	for _, name := range c.g.Processes {
 		lists = append(lists, c.each(i18n.Textf("process %s", name), at(name), "client-crash", "cut", "stop"))
 	}
-	for _, r := range []gate.Request{gate.Produce, gate.Commit, gate.EndTransaction} {
+	for _, r := range []gateway.Request{gateway.Produce, gateway.Commit, gateway.EndTransaction} {
 		target, silence := i18n.Textf("response to %s", string(r)), during(r)
 		maps.Copy(silence.With, map[string]string{"direction": "from", "port": "client"})
 		lists = append(lists, append(c.each(target, during(r), loseAck), c.each(target, silence, "cut")...))
@@ -107,7 +107,7 @@ func (c *Campaign) targets() [][]single {
 
 func at(host string) serve.Command { return serve.Command{Hosts: []string{host}} }
 
-func during(r gate.Request) serve.Command {
+func during(r gateway.Request) serve.Command {
 	return serve.Command{With: map[string]string{"during": string(r)}}
 }
 
@@ -129,7 +129,7 @@ func action(c serve.Command) string {
 
 // each returns those of the actions at one place that are allowed, first long and then short.
 func (c *Campaign) each(target i18n.Text, where serve.Command, actions ...string) []single {
-	if r, ok := where.With["during"]; ok && c.usage.Requests[gate.Request(r)].Last == 0 {
+	if r, ok := where.With["during"]; ok && c.usage.Requests[gateway.Request(r)].Last == 0 {
 		return nil
 	}
 	var long, short []single

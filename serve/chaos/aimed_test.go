@@ -22,7 +22,7 @@ import (
 var flagSchedules = flag.Int("schedules", 6, "random schedules for each cluster of TestAMajorityStaysUp")
 
 // withCampaign calls f with a cluster, and the campaign of an application that sends these requests for 20 s.
-func withCampaign(t *testing.T, opt serve.Options, actions []string, requests []gate.Request, f func(*testing.T, *serve.Server, *Campaign)) {
+func withCampaign(t *testing.T, opt serve.Options, actions []string, requests []gateway.Request, f func(*testing.T, *serve.Server, *Campaign)) {
 	synctest.Test(t, func(t *testing.T) {
 		opt.Virtual = true
 		server, err := serve.Start(opt)
@@ -32,10 +32,10 @@ func withCampaign(t *testing.T, opt serve.Options, actions []string, requests []
 		g, err := For(server)
 		require.NoError(t, err)
 		g.From, g.To, g.Processes, g.Actions = time.Second, 20*time.Second, []string{"worker"}, actions
-		usage := gate.Usage{Requests: map[gate.Request]gate.Period{}, Deliveries: gate.Period{First: 4 * sim.Second, Last: 20 * sim.Second},
+		usage := gateway.Usage{Requests: map[gateway.Request]gateway.Period{}, Deliveries: gateway.Period{First: 4 * sim.Second, Last: 20 * sim.Second},
 			Timeouts: map[string]sim.Time{"session": 45 * sim.Second, "request": 3 * sim.Second, "never": sim.Hour}}
 		for _, r := range requests {
-			usage.Requests[r] = gate.Period{First: sim.Second, Last: 20 * sim.Second}
+			usage.Requests[r] = gateway.Period{First: sim.Second, Last: 20 * sim.Second}
 		}
 		f(t, server, g.Aim(usage))
 	})
@@ -43,14 +43,14 @@ func withCampaign(t *testing.T, opt serve.Options, actions []string, requests []
 
 func TestSingleFaults(t *testing.T) {
 	for model, want := range map[string]struct {
-		requests []gate.Request
+		requests []gateway.Request
 		faults   []string
 	}{
-		"kafka": {[]gate.Request{gate.Produce, gate.Commit, gate.EndTransaction}, []string{"stop broker-1 after=recovery 1.5s",
+		"kafka": {[]gateway.Request{gateway.Produce, gateway.Commit, gateway.EndTransaction}, []string{"stop broker-1 after=recovery 1.5s",
 			"kill during=produce 1m0s", "kill during=produce 1.5s", "pause during=commit 1m0s", "cut during=end-transaction 1.5s",
 			"lose-ack during=end-transaction 0s", "client-crash worker 1m0s", "stop worker 1.5s", "cut worker 1m0s"}},
-		"rabbitmq": {[]gate.Request{gate.Produce, gate.Ack}, []string{"cut during=ack port=client 1m0s", "pause primary 40s"}},
-		"rocketmq": {[]gate.Request{gate.Produce}, []string{"kill namesrv-1 1m0s", "lose-ack during=produce 0s"}},
+		"rabbitmq": {[]gateway.Request{gateway.Produce, gateway.Ack}, []string{"cut during=ack port=client 1m0s", "pause primary 40s"}},
+		"rocketmq": {[]gateway.Request{gateway.Produce}, []string{"kill namesrv-1 1m0s", "lose-ack during=produce 0s"}},
 	} {
 		for _, brokers := range []int{1, 3} {
 			withCampaign(t, serve.Options{Model: model, Brokers: brokers}, nil, want.requests, func(t *testing.T, server *serve.Server, c *Campaign) {
@@ -85,7 +85,7 @@ func TestAMajorityStaysUp(t *testing.T) {
 	for _, opt := range []serve.Options{{Brokers: 3, Topics: topics}, {Model: "rabbitmq", Brokers: 3}, {Model: "rocketmq", Brokers: 2, Topics: topics}} {
 		for i := range *flagSchedules + 1 {
 			actions := []string{"kill", "stop", "pause", "power-loss"}
-			withCampaign(t, opt, actions, []gate.Request{gate.Produce}, func(t *testing.T, server *serve.Server, c *Campaign) {
+			withCampaign(t, opt, actions, []gateway.Request{gateway.Produce}, func(t *testing.T, server *serve.Server, c *Campaign) {
 				n := 1 // the rolling restart
 				if i > 0 {
 					n = len(c.singles) + i
@@ -145,7 +145,7 @@ func TestFaultsStartWhileTheApplicationRuns(t *testing.T) {
 }
 
 func TestCoverage(t *testing.T) {
-	withCampaign(t, serve.Options{Brokers: 3}, nil, []gate.Request{gate.Produce, gate.Heartbeat}, func(t *testing.T, _ *serve.Server, c *Campaign) {
+	withCampaign(t, serve.Options{Brokers: 3}, nil, []gateway.Request{gateway.Produce, gateway.Heartbeat}, func(t *testing.T, _ *serve.Server, c *Campaign) {
 		var lines []string
 		for _, line := range c.Coverage(map[int]Observation{1: {Planned: 3, Started: 2, events: map[string]bool{"leader-elected": true}}, 2: {Planned: 1}}) {
 			lines = append(lines, line.En)

@@ -14,7 +14,7 @@ import (
 
 // Observation is what happened in a session under a schedule.
 type Observation struct {
-	Usage gate.Usage
+	Usage gateway.Usage
 	// Started of the schedule's Planned faults have happened. End is when the last of them is over.
 	Planned, Started int
 	End              time.Duration
@@ -32,7 +32,7 @@ func (s Schedule) Observe(server *serve.Server) (o Observation, err error) {
 	o.Planned, o.events = len(s), map[string]bool{}
 	err = server.Between(func(live *runner.Live) {
 		origin := live.Faults().Since()
-		lastSend := origin + o.Usage.Requests[gate.Produce].Last
+		lastSend := origin + o.Usage.Requests[gateway.Produce].Last
 		firstFault := lastSend
 		for _, f := range s {
 			name := f.name()
@@ -57,16 +57,16 @@ func (s Schedule) Observe(server *serve.Server) (o Observation, err error) {
 // reactions are the events that an application has to cope with, if it sends a certain request to a certain broker.
 var reactions = []struct {
 	model   string
-	request gate.Request
+	request gateway.Request
 	event   string
 	name    i18n.Msg
 }{
-	{"kafka", gate.Produce, "leader-elected", "leader change"},
-	{"kafka", gate.Heartbeat, "group-rebalance", "rebalance"},
-	{"kafka", gate.Heartbeat, "group-member-expired", "eviction from a group"},
-	{"kafka", gate.EndTransaction, "transaction-aborted", "transaction timeout"},
-	{"rabbitmq", gate.Produce, "leader-elected", "leader change"},
-	{"rocketmq", gate.Produce, "route-removed", "route change"},
+	{"kafka", gateway.Produce, "leader-elected", "leader change"},
+	{"kafka", gateway.Heartbeat, "group-rebalance", "rebalance"},
+	{"kafka", gateway.Heartbeat, "group-member-expired", "eviction from a group"},
+	{"kafka", gateway.EndTransaction, "transaction-aborted", "transaction timeout"},
+	{"rabbitmq", gateway.Produce, "leader-elected", "leader change"},
+	{"rocketmq", gateway.Produce, "route-removed", "route change"},
 }
 
 // Coverage says what the runs of a campaign covered, and what never happened. runs are keyed by the schedule's number.
@@ -114,7 +114,7 @@ func (c *Campaign) Coverage(runs map[int]Observation) []i18n.Text {
 // reactions says in how many runs the cluster reacted in each way, and in which ways it never did, given the number of
 // runs by kind of event.
 func (c *Campaign) reactions(events map[string]int) (seen, missing []i18n.Text) {
-	sends := c.usage.Requests[gate.Produce]
+	sends := c.usage.Requests[gateway.Produce]
 	for _, r := range reactions {
 		switch {
 		case r.model != c.g.model || c.usage.Requests[r.request].Last == 0:

@@ -10,7 +10,7 @@ import (
 )
 
 // consumerRequests show which server a consumer depends on. RocketMQ's consumers read from the masters that take the writes.
-var consumerRequests = map[string]gate.Request{"kafka": gate.Commit, "rabbitmq": gate.Ack}
+var consumerRequests = map[string]gateway.Request{"kafka": gateway.Commit, "rabbitmq": gateway.Ack}
 
 // First returns the schedule for the only run of an application about which nothing is known yet. Each fault waits for
 // a request and hits the server that gets it, so it cannot miss the application.
@@ -18,15 +18,15 @@ var consumerRequests = map[string]gate.Request{"kafka": gate.Commit, "rabbitmq":
 // The first write meets a crash and a lost acknowledgement, because a short test may send no second one. A longer test
 // then loses a server for long enough to fail over, and finally that of its consumers.
 func (g *Generator) First() Schedule {
-	kill := func(r gate.Request) serve.Command {
+	kill := func(r gateway.Request) serve.Command {
 		c := afterRecovery(during(r))
 		c.Do = "kill"
 		return c
 	}
-	lose := during(gate.Produce)
+	lose := during(gateway.Produce)
 	lose.Do = loseAck
 	later := g.From.Truncate(time.Millisecond)
-	s := Schedule{{0, shortFault, kill(gate.Produce)}, {0, 0, lose}, {later, failover, kill(gate.Produce)}}
+	s := Schedule{{0, shortFault, kill(gateway.Produce)}, {0, 0, lose}, {later, failover, kill(gateway.Produce)}}
 	if r, ok := consumerRequests[g.model]; ok {
 		s = append(s, Fault{(g.To / 2).Truncate(time.Millisecond), shortFault, kill(r)})
 	}

@@ -15,7 +15,7 @@ import (
 
 func TestEveryClusterAcceptsTheFirstSchedule(t *testing.T) {
 	for _, model := range serve.Models() {
-		withCampaign(t, serve.Options{Model: model, Brokers: 2}, nil, []gate.Request{gate.Produce}, func(t *testing.T, server *serve.Server, c *Campaign) {
+		withCampaign(t, serve.Options{Model: model, Brokers: 2}, nil, []gateway.Request{gateway.Produce}, func(t *testing.T, server *serve.Server, c *Campaign) {
 			again, err := Parse(c.g.First().String())
 			require.NoError(t, err)
 			require.Equal(t, c.g.First().Lines(), again.Lines())

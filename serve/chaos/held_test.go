@@ -68,7 +68,7 @@ func (w *bulkWorker) consume(ch *amqp.Channel) {
 }
 
 // runBulkWorker sends orders under a schedule, and counts those that the worker never finishes.
-func runBulkWorker(t *testing.T, waits bool, s Schedule) (unfinished int, usage gate.Usage) {
+func runBulkWorker(t *testing.T, waits bool, s Schedule) (unfinished int, usage gateway.Usage) {
 	const orders = 20
 	synctest.Test(t, func(t *testing.T) {
 		server, err := serve.Start(serve.Options{Model: "rabbitmq", Brokers: 1, Virtual: true})

@@ -20,17 +20,17 @@ import (
 //	hold=            the same, for a commit by a timer: the message arrives just before that fires
 
 // results are the requests by which a worker says that it has finished with a message, or passes one on.
-var results = []gate.Request{gate.Commit, gate.Ack, gate.EndTransaction, gate.Produce}
+var results = []gateway.Request{gateway.Commit, gateway.Ack, gateway.EndTransaction, gateway.Produce}
 
 // atWorker returns a fault of a worker that waits for a request. key is during or before.
-func atWorker(do, worker, key string, r gate.Request) serve.Command {
+func atWorker(do, worker, key string, r gateway.Request) serve.Command {
 	return serve.Command{Do: do, Hosts: []string{worker}, With: map[string]string{key: string(r)}}
 }
 
 // workerTargets returns a list of single faults for each of these moments of each worker.
 func (c *Campaign) workerTargets() (lists [][]single) {
 	for _, name := range c.g.Workers {
-		one := func(do, key string, r gate.Request, d time.Duration) single {
+		one := func(do, key string, r gateway.Request, d time.Duration) single {
 			return single{i18n.Textf("worker %s", name), []serve.Command{atWorker(do, name, key, r)}, d}
 		}
 		var sent, unsent, received []single
@@ -40,7 +40,7 @@ func (c *Campaign) workerTargets() (lists [][]single) {
 				unsent = append(unsent, one("kill", "before", r, c.short), one("pause", "before", r, c.long))
 			}
 		}
-		if r := gate.Delivery; slices.Contains(c.usage.Clients[name], r) {
+		if r := gateway.Delivery; slices.Contains(c.usage.Clients[name], r) {
 			received = []single{one("kill", "during", r, c.short), one("stop", "during", r, c.short), one("pause", "during", r, c.long)}
 		}
 		lists = append(lists, sent, unsent, received, c.heldCrashes(name))
@@ -58,9 +58,9 @@ const longestHold = 15 * time.Second
 // heldCrashes returns the crashes that follow a commit or ack of messages which have only just arrived. A worker that
 // acknowledges by a timer, without waiting for its threads, is otherwise almost always done by then.
 func (c *Campaign) heldCrashes(worker string) (list []single) {
-	r := gate.Ack
-	if slices.Contains(c.usage.Clients[worker], gate.Commit) {
-		r = gate.Commit
+	r := gateway.Ack
+	if slices.Contains(c.usage.Clients[worker], gateway.Commit) {
+		r = gateway.Commit
 	}
 
 	for _, lead := range leads {
@@ -80,8 +80,8 @@ func (c *Campaign) heldCrashes(worker string) (list []single) {
 func (c *Campaign) crashRepeatedly(crash Fault) (s Schedule) {
 	worker := crash.Command.Hosts[0]
 	period := time.Duration(c.usage.CommitPeriods[worker]).Round(100 * time.Millisecond)
-	if crash.Command.With["during"] == string(gate.Commit) && crash.Command.With["hold"] == "" && period >= time.Second {
-		s = Schedule{{crash.At, period - period/20, atWorker("pause", worker, "during", gate.Commit)}}
+	if crash.Command.With["during"] == string(gateway.Commit) && crash.Command.With["hold"] == "" && period >= time.Second {
+		s = Schedule{{crash.At, period - period/20, atWorker("pause", worker, "during", gateway.Commit)}}
 		crash.At += period
 	}
 	every := crash.Duration + catchUp
@@ -98,7 +98,7 @@ func (g *Generator) firstCrashes() (s Schedule) {
 		if r, ok := consumerRequests[g.model]; ok {
 			s = append(s, Fault{early, shortFault, atWorker("kill", name, "during", r)}, Fault{late, shortFault, atWorker("kill", name, "before", r)})
 		} else {
-			s = append(s, Fault{early, shortFault, atWorker("kill", name, "during", gate.Delivery)})
+			s = append(s, Fault{early, shortFault, atWorker("kill", name, "during", gateway.Delivery)})
 		}
 	}
 	return s

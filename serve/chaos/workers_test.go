@@ -13,9 +13,9 @@ import (
 
 func TestWorkersAreCrashedFirstAndOnlyAtTheirOwnRequests(t *testing.T) {
 	g := &Generator{model: "kafka", Workers: []string{"billing", "relay"}, From: time.Second, To: 20 * time.Second}
-	busy := gate.Period{First: sim.Second, Last: 20 * sim.Second}
-	c := g.Aim(gate.Usage{Requests: map[gate.Request]gate.Period{gate.Produce: busy, gate.Commit: busy, gate.Delivery: busy},
-		Clients: map[string][]gate.Request{"billing": {gate.Delivery, gate.Commit}, "relay": {gate.Produce}}})
+	busy := gateway.Period{First: sim.Second, Last: 20 * sim.Second}
+	c := g.Aim(gateway.Usage{Requests: map[gateway.Request]gateway.Period{gateway.Produce: busy, gateway.Commit: busy, gateway.Delivery: busy},
+		Clients: map[string][]gateway.Request{"billing": {gateway.Delivery, gateway.Commit}, "relay": {gateway.Produce}}})
 	var got []string
 	for n := 1; n <= 5; n++ {
 		s, err := c.Schedule(n, 1)
@@ -35,8 +35,8 @@ func TestWorkersAreCrashedFirstAndOnlyAtTheirOwnRequests(t *testing.T) {
 
 func TestAWorkerThatCommitsByATimerHasABacklogWhenItCrashes(t *testing.T) {
 	g := &Generator{model: "kafka", Workers: []string{"mail"}, From: time.Second, To: 15 * time.Second}
-	busy := gate.Period{First: sim.Second, Last: 15 * sim.Second}
-	c := g.Aim(gate.Usage{Requests: map[gate.Request]gate.Period{gate.Commit: busy}, Clients: map[string][]gate.Request{"mail": {gate.Commit}},
+	busy := gateway.Period{First: sim.Second, Last: 15 * sim.Second}
+	c := g.Aim(gateway.Usage{Requests: map[gateway.Request]gateway.Period{gateway.Commit: busy}, Clients: map[string][]gateway.Request{"mail": {gateway.Commit}},
 		CommitPeriods: map[string]sim.Time{"mail": 5003 * sim.Millisecond}})
 	s, err := c.Schedule(1, 1)
 	require.NoError(t, err)
@@ -49,7 +49,7 @@ func TestAWorkerThatCommitsByATimerHasABacklogWhenItCrashes(t *testing.T) {
 
 func TestCrashes(t *testing.T) {
 	require.Contains(t, Crashes(nil, nil)[0].En, "--worker")
-	used := gate.Usage{Clients: map[string][]gate.Request{"a": {gate.Delivery}, "b": {gate.Delivery}}, Crashes: map[string][]gate.Crash{
+	used := gateway.Usage{Clients: map[string][]gateway.Request{"a": {gateway.Delivery}, "b": {gateway.Delivery}}, Crashes: map[string][]gateway.Crash{
 		"a": {{Uncommitted: true, SinceDelivery: sim.Millisecond}, {SinceDelivery: 250 * sim.Millisecond}, {}},
 	}}
 	lines := Crashes([]string{"a", "b", "c"}, []Observation{{Usage: used}, {Usage: used, crashed: []string{"a", "c"}}})

@@ -1,4 +1,4 @@
-package gate
+package gateway
 
 import "github.com/mqsim/mqsim/models/workload"
 

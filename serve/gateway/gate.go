@@ -1,4 +1,4 @@
-// Package gate is what the protocols of package serve share: a session's clients as machines of the world, and their
+// Package gateway is what the protocols of package serve share: a session's clients as machines of the world, and their
 // connections. It knows no clock and no socket: frames go in at virtual times, and frames come out. Equal frames at equal
 // times give equal runs, so what clients did can be played again without them.
 //
@@ -10,7 +10,7 @@
 //	account.go  what clients sent, were told and were given, for the judge
 //
 // It is written for mqsim's own commands. Its exported names stay in later releases; see docs/upgrading.md.
-package gate
+package gateway
 
 import (
 	"github.com/mqsim/mqsim/models/workload"

@@ -1,4 +1,4 @@
-package gate
+package gateway
 
 import (
 	"github.com/mqsim/mqsim/internal/base/i18n"

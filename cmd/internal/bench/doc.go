@@ -1,4 +1,4 @@
-// Package lab measures, by the wall clock and on real files, the claims about storage on which message
+// Package bench measures, by the wall clock and on real files, the claims about storage on which message
 // brokers are built: sequential against random access, one sync for many messages, sparse indexes,
 // sendfile, one log for all topics, checksums, compression, and the storage engines of this project
 // against plain system calls. What is compared is measured in one run, one after the other on the same
@@ -15,4 +15,4 @@
 //
 // The package stands above the runner: it uses the clock, goroutines and the operating system, and
 // nothing that runs in a simulated world may import it.
-package lab
+package bench

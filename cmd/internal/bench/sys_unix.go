@@ -1,6 +1,6 @@
 //go:build linux || darwin
 
-package lab
+package bench
 
 import (
 	"os"

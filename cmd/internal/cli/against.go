@@ -47,7 +47,7 @@ func (a *app) compareAgainst(c *cobra.Command, paths []string, sinks []sink, o *
 	if _, err := o.validate(); err != nil {
 		return err
 	}
-	tree, err := revision.Open(ctx, o.against)
+	tree, err := git.Open(ctx, o.against)
 	if err != nil {
 		return cmp.Or(ctx.Err(), usage("--against %s: %w", o.against, err))
 	}
@@ -142,7 +142,7 @@ func keepSeeds(was, is *scenarios.Scenario) {
 }
 
 // findAccepted returns the default of --accept: the file in the working directory, or else that in the repository's root.
-func findAccepted(tree *revision.Tree) string {
+func findAccepted(tree *git.Tree) string {
 	if _, err := os.Stat(acceptedFile); err == nil {
 		return acceptedFile
 	}

@@ -215,25 +215,25 @@ func TestAnUnrelatedFileDoesNotRenameWhatWasNotRead(t *testing.T) {
 
 func TestAShallowCloneIsToldHowToGetTheMergeBase(t *testing.T) {
 	origin := newRepository(t, files{"compose.yml": withVolume})
-	git(t, origin, "checkout", "-q", "-b", "docs")
+	runGit(t, origin, "checkout", "-q", "-b", "docs")
 	files{"README": "text"}.write(t, origin)
 	commitAll(t, origin)
 	t.Chdir(t.TempDir())
-	git(t, ".", "clone", "-q", "--depth=1", "file://"+origin, ".")
+	runGit(t, ".", "clone", "-q", "--depth=1", "file://"+origin, ".")
 
 	advice := regexp.MustCompile(`'git (.*)'`).FindStringSubmatch(requireGate(t, "origin/main... .", codeUsage, "lacks the merge base"))[1]
-	git(t, ".", strings.Fields(strings.ReplaceAll(advice, "BRANCH", "main"))...)
+	runGit(t, ".", strings.Fields(strings.ReplaceAll(advice, "BRANCH", "main"))...)
 	requireGate(t, "origin/main... .", codeOK, unchangedCluster)
 }
 
 func TestABranchBehindItsTarget(t *testing.T) {
 	t.Chdir(newRepository(t, files{"compose.yml": withoutVolume}))
-	git(t, ".", "branch", "docs")
+	runGit(t, ".", "branch", "docs")
 	files{"compose.yml": withVolume}.write(t, ".")
 	commitAll(t, ".")
 	require.NotContains(t, requireGate(t, "docs .", codeOK, "solved"), "behind")
 
-	git(t, ".", "checkout", "-q", "docs")
+	runGit(t, ".", "checkout", "-q", "docs")
 	files{"README": "text"}.write(t, ".")
 	commitAll(t, ".")
 	requireGate(t, "main .", codeFail, `this branch is behind main, .* --against main\.\.\.\n`)
@@ -247,9 +247,9 @@ func TestASparseAndPartialClone(t *testing.T) {
 	dir := t.TempDir()
 	files{"deploy/compose.yml": withoutVolume + mount, "conf/rabbitmq.conf": "heartbeat = 0"}.write(t, origin)
 	commitAll(t, origin)
-	git(t, origin, "config", "uploadpack.allowFilter", "true")
-	git(t, dir, "clone", "-q", "--depth=2", "--filter=blob:none", "--sparse", "file://"+origin, ".")
-	git(t, dir, "sparse-checkout", "set", "deploy")
+	runGit(t, origin, "config", "uploadpack.allowFilter", "true")
+	runGit(t, dir, "clone", "-q", "--depth=2", "--filter=blob:none", "--sparse", "file://"+origin, ".")
+	runGit(t, dir, "sparse-checkout", "set", "deploy")
 	t.Chdir(dir)
 
 	require.NotContains(t, requireGate(t, "HEAD^1 .", codeFail, `no volume(.*\n)+.*rabbitmq.conf has changed`), "has gone")
@@ -265,12 +265,12 @@ func TestFilesThatGitConverts(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Chdir(newRepository(t, files{".gitattributes": "compose.yml filter=c\n"}))
 			for i := 0; i < len(config); i += 2 {
-				git(t, ".", "config", config[i], config[i+1])
+				runGit(t, ".", "config", config[i], config[i+1])
 			}
 			files{"compose.yml": withVolume + entrypoint, "start.sh": "#!/bin/sh\nexec rabbitmq-server\n"}.write(t, ".")
 			commitAll(t, ".")
 			files{"compose.yml": "", "start.sh": ""}.write(t, ".")
-			git(t, ".", "checkout", "-q", ".")
+			runGit(t, ".", "checkout", "-q", ".")
 			requireGate(t, "HEAD .", codeOK, unchangedCluster)
 
 			files{"compose.yml": withoutVolume + entrypoint}.write(t, ".")
@@ -287,7 +287,7 @@ func TestRenamedFoldersKeepTheirClusters(t *testing.T) {
 
 	// A change beside the rename is told for its own cluster.
 	files{"production/compose.yml": "", "zlive/compose.yml": withoutVolume + note}.write(t, ".")
-	git(t, ".", "add", "-A")
+	runGit(t, ".", "add", "-A")
 	requireGate(t, "HEAD .", codeFail, `✗ zlive/compose.yml rabbitmq: .*no volume`)
 }
 
@@ -464,7 +464,7 @@ func TestAWorkTreeNeedNotHoldItsRepository(t *testing.T) {
 	withEachGit(t, func(t *testing.T) {
 		dir := newRepository(t, files{"compose.yml": withVolume})
 		files{"tree/compose.yml": withVolume}.write(t, dir)
-		git(t, dir, "config", "core.worktree", filepath.Join(dir, "tree"))
+		runGit(t, dir, "config", "core.worktree", filepath.Join(dir, "tree"))
 
 		t.Chdir(filepath.Join(dir, "tree"))
 		requireGate(t, "HEAD compose.yml", codeOK, unchangedCluster)

@@ -20,7 +20,7 @@ import (
 // side is what the paths describe in one of the two.
 type side struct {
 	reading    importer.Options
-	tree       *revision.Tree
+	tree       *git.Tree
 	isRevision bool
 	clusters   []*importer.Cluster
 	paths      []string              // of each cluster; see auditrecord.Source.Path
@@ -66,7 +66,7 @@ func (s *side) add(clusters []*importer.Cluster, files ...string) {
 }
 
 // readSides reads both sides. Only the work tree has to be free of errors, because a change can repair the revision's.
-func (a *app) readSides(tree *revision.Tree, paths []string, o *compareOptions) (base, now *side, _ error) {
+func (a *app) readSides(tree *git.Tree, paths []string, o *compareOptions) (base, now *side, _ error) {
 	disk, err := o.forImporter(append([]string{tree.Top}, paths...)) // a removed path does not add its repository to the root
 	if err != nil {
 		return nil, nil, err
@@ -125,7 +125,7 @@ func (a *app) readSide(s *side, paths []string, o *compareOptions) {
 			written = append(written, s.readDirectory(path, len(paths) > 1)...)
 		case err != nil:
 			s.refuse(usage("%s: %w", path, err), path)
-		case discover.IsScenario(data):
+		case inputs.IsScenario(data):
 			written = append(written, filepath.Clean(path))
 		default:
 			files, names = append(files, importer.File{Name: path, Data: data}), append(names, path)
@@ -157,11 +157,11 @@ func (a *app) readSide(s *side, paths []string, o *compareOptions) {
 
 // readDirectory adds the deployments below a directory, and returns the files of its scenarios.
 func (s *side) readDirectory(dir string, amongOthers bool) []string {
-	found, err := discover.Find(dir, s.reading)
+	found, err := inputs.Find(dir, s.reading)
 	if len(found.Refused) == 0 { // the files have no broker
 		err = nil
 	}
-	if len(found.Clusters) > discover.Limit {
+	if len(found.Clusters) > inputs.Limit {
 		err = tooManyClusters(dir, found)
 	}
 	for _, crash := range found.Crashes {

@@ -23,7 +23,7 @@ func TestShownReportOfAPullRequest(t *testing.T) {
 	dir := newRepository(t, nil)
 	require.NoError(t, os.CopyFS(dir, os.DirFS("testdata/gate/report/before")))
 	commitAll(t, dir)
-	git(t, dir, "rm", "-q", "-r", ".")
+	runGit(t, dir, "rm", "-q", "-r", ".")
 	require.NoError(t, os.CopyFS(dir, os.DirFS("testdata/gate/report/after")))
 	t.Chdir(dir)
 

@@ -17,7 +17,7 @@ import (
 	"github.com/mqsim/mqsim/models"
 )
 
-func git(t *testing.T, dir string, args ...string) string {
+func runGit(t *testing.T, dir string, args ...string) string {
 	t.Helper()
 	c := exec.Command("git", append([]string{"-c", "user.name=x", "-c", "user.email=x@example.com", "-c", "protocol.file.allow=always"}, args...)...)
 	c.Dir, c.Env = dir, append(os.Environ(), "GIT_CONFIG_GLOBAL="+os.DevNull)
@@ -45,9 +45,9 @@ func (f files) write(t *testing.T, dir string) {
 
 func commitAll(t *testing.T, dir string) string {
 	t.Helper()
-	git(t, dir, "add", "-A")
-	git(t, dir, "commit", "-q", "--allow-empty", "-m", "x")
-	return git(t, dir, "rev-parse", "HEAD")
+	runGit(t, dir, "add", "-A")
+	runGit(t, dir, "commit", "-q", "--allow-empty", "-m", "x")
+	return runGit(t, dir, "rev-parse", "HEAD")
 }
 
 func requireGit(t *testing.T) {
@@ -62,7 +62,7 @@ func newRepository(t *testing.T, content files) string {
 	requireGit(t)
 
 	dir := t.TempDir()
-	git(t, dir, "init", "-q", "-b", "main")
+	runGit(t, dir, "init", "-q", "-b", "main")
 	content.write(t, dir)
 	commitAll(t, dir)
 	return dir
@@ -71,9 +71,9 @@ func newRepository(t *testing.T, content files) string {
 // readAgainstHead reads both sides in the working directory.
 func readAgainstHead(t *testing.T, paths ...string) (base, now *side, _ error) {
 	t.Helper()
-	tree, err := revision.Open(t.Context(), "HEAD")
+	tree, err := git.Open(t.Context(), "HEAD")
 	require.NoError(t, err)
-	return (&app{engine: realEngine{}}).readSides(tree, paths, &compareOptions{against: "HEAD", files: &output.Plan{}})
+	return (&app{engine: realEngine{}}).readSides(tree, paths, &compareOptions{against: "HEAD", files: &outfile.Plan{}})
 }
 
 // listRetentions returns the setting that the cases vary, for each cluster, with its file.
@@ -154,7 +154,7 @@ func TestAgainstReadsBothSides(t *testing.T) {
 			dir := newRepository(t, c.before)
 			c.after.write(t, dir)
 			if c.staged {
-				git(t, dir, "add", "-A")
+				runGit(t, dir, "add", "-A")
 			}
 			t.Chdir(filepath.Join(dir, c.from))
 
@@ -169,7 +169,7 @@ func TestAgainstReadsBothSides(t *testing.T) {
 
 func TestAgainstReadsTheEarlierCommitOfASubmodule(t *testing.T) {
 	module, dir := newRepository(t, files{"server.properties": someBroker + "1"}), newRepository(t, nil)
-	git(t, dir, "submodule", "-q", "add", module, "kafka")
+	runGit(t, dir, "submodule", "-q", "add", module, "kafka")
 	commitAll(t, dir)
 	files{"kafka/server.properties": someBroker + "2"}.write(t, dir)
 	commitAll(t, filepath.Join(dir, "kafka"))
@@ -183,9 +183,9 @@ func TestAgainstReadsTheEarlierCommitOfASubmodule(t *testing.T) {
 // Content that the clone lacks and cannot get is an error, and not a base that the change has repaired.
 func TestAgainstFailsInAPartialClone(t *testing.T) {
 	origin, dir := newRepository(t, files{"server.properties": someBroker + "1"}), t.TempDir()
-	git(t, origin, "config", "uploadpack.allowFilter", "true")
-	git(t, dir, "clone", "-q", "--no-checkout", "--filter=blob:none", "file://"+origin, ".")
-	git(t, dir, "remote", "set-url", "origin", filepath.Join(dir, "nowhere")) // so that git cannot fetch it
+	runGit(t, origin, "config", "uploadpack.allowFilter", "true")
+	runGit(t, dir, "clone", "-q", "--no-checkout", "--filter=blob:none", "file://"+origin, ".")
+	runGit(t, dir, "remote", "set-url", "origin", filepath.Join(dir, "nowhere")) // so that git cannot fetch it
 	files{"server.properties": someBroker + "2"}.write(t, dir)
 	t.Chdir(dir)
 
@@ -217,11 +217,11 @@ func listState(t *testing.T, dir string) map[string][2]int64 {
 // Each program that git must not run leaves a file, and a refresh would rewrite the index. It runs only the filters of a checkout.
 func TestAgainstChangesNothing(t *testing.T) {
 	dir := newRepository(t, files{"old.properties": someBroker + "1", "notes": "x", ".gitattributes": "* filter=mark diff=mark\n"})
-	git(t, dir, "mv", "old.properties", "new.properties")
+	runGit(t, dir, "mv", "old.properties", "new.properties")
 	mark := "#!/bin/sh\ntouch " + filepath.Join(dir, "ran") + "\n"
 	files{"notes": "x", "tmp/keep": "x", ".git/mark": mark, ".git/hooks/post-index-change": mark, ".git/hooks/post-checkout": mark}.write(t, dir)
 	for _, key := range []string{"core.fsmonitor", "filter.mark.clean", "diff.mark.textconv"} {
-		git(t, dir, "config", key, filepath.Join(dir, ".git/mark"))
+		runGit(t, dir, "config", key, filepath.Join(dir, ".git/mark"))
 	}
 	t.Chdir(dir)
 	t.Setenv("TMPDIR", filepath.Join(dir, "tmp"))

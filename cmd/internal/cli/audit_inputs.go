@@ -14,7 +14,7 @@ import (
 // deployments is what the arguments of audit describe.
 type deployments struct {
 	clusters []*importer.Cluster
-	crashes  []discover.Crash // those that a bug of mqsim kept from being read
+	crashes  []inputs.Crash // those that a bug of mqsim kept from being read
 }
 
 // deployments reads the arguments of audit: directories, scenarios, and files by which a cluster runs. It prints no warnings
@@ -24,9 +24,9 @@ func (a *app) deployments(args []string, opt importer.Options) (out deployments,
 	for _, arg := range args {
 		data, err := readConfig(arg) // it leaves a pipe unread
 		switch {
-		case err == nil && discover.IsScenario(data) && !isFile(arg): // load would look for it in the library
+		case err == nil && inputs.IsScenario(data) && !isFile(arg): // load would look for it in the library
 			written = append(written, "./"+arg)
-		case (err == nil && discover.IsScenario(data)) || (errors.Is(err, os.ErrNotExist) && slices.Contains(a.names(), arg)):
+		case (err == nil && inputs.IsScenario(data)) || (errors.Is(err, os.ErrNotExist) && slices.Contains(a.names(), arg)):
 			written = append(written, arg)
 		case !isDirectory(arg):
 			files = append(files, arg)
@@ -54,7 +54,7 @@ func (a *app) deployments(args []string, opt importer.Options) (out deployments,
 	case codeOK:
 		out.clusters = append(out.clusters, inv.Clusters...)
 	case codeInvalid:
-		out.crashes = []discover.Crash{{Name: given[0].Name, At: importer.Place{File: given[0].Name}, Err: err}}
+		out.crashes = []inputs.Crash{{Name: given[0].Name, At: importer.Place{File: given[0].Name}, Err: err}}
 	default:
 		return out, err
 	}
@@ -71,23 +71,23 @@ func directoryAmongFiles(dir string) error {
 }
 
 // deploymentsBelow returns what the files of a directory deploy.
-func (a *app) deploymentsBelow(dir string, opt importer.Options) (discover.Found, error) {
+func (a *app) deploymentsBelow(dir string, opt importer.Options) (inputs.Found, error) {
 	if _, err := opt.List(dir); err != nil {
-		return discover.Found{}, usage("%s: %w", dir, err)
+		return inputs.Found{}, usage("%s: %w", dir, err)
 	}
-	found, err := discover.Find(dir, opt)
+	found, err := inputs.Find(dir, opt)
 	if problems, ok := errors.AsType[scenarios.Problems](err); ok {
 		a.printProblems(problems)
 	}
 	switch n := len(found.Clusters); {
 	case n == 0 && len(found.Crashes) == 0:
 		return found, usage("no deployment of a broker could be read in %s; pass the files of the cluster", dir)
-	case n > discover.Limit:
+	case n > inputs.Limit:
 		return found, tooManyClusters(dir, found)
 	}
 	return found, nil
 }
 
-func tooManyClusters(dir string, found discover.Found) error {
-	return usage("%s has more than %d clusters, such as %s; pass a subdirectory or files", dir, discover.Limit, result.Plain(found.Clusters[0].Title))
+func tooManyClusters(dir string, found inputs.Found) error {
+	return usage("%s has more than %d clusters, such as %s; pass a subdirectory or files", dir, inputs.Limit, result.Plain(found.Clusters[0].Title))
 }

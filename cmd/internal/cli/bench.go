@@ -15,25 +15,25 @@ import (
 )
 
 func (a *app) benchCommand() *cobra.Command {
-	var o lab.Options
+	var o bench.Options
 	var file string
 	var force bool
-	format := choice{value: "table", words: lab.Formats()}
+	format := choice{value: "table", words: bench.Formats()}
 	size, reserve := byteSize(0), byteSize(0)
 	c := &cobra.Command{
 		Use:     "bench [EXPERIMENT ...]",
 		Short:   a.say("benchmark storage techniques and the engines on this machine's disk"),
-		Long:    a.long("Benchmarks the storage techniques that brokers are built on, using real files, and briefly explains each result. Experiments: %s.\n\nThe files are created in a temporary directory under --dir, which is removed at the end, also after Ctrl-C. The benchmark does not start if it would leave less than --reserve free. Unlike the results of run, these figures depend on the machine and its current load.", strings.Join(lab.IDs(), ", ")),
+		Long:    a.long("Benchmarks the storage techniques that brokers are built on, using real files, and briefly explains each result. Experiments: %s.\n\nThe files are created in a temporary directory under --dir, which is removed at the end, also after Ctrl-C. The benchmark does not start if it would leave less than --reserve free. Unlike the results of run, these figures depend on the machine and its current load.", strings.Join(bench.IDs(), ", ")),
 		Example: "  mqsim bench -q\n  mqsim bench sync send --dir /data\n  for i in 1 2 3 4 5 6; do mqsim bench -q -f bench; done > new.txt && benchstat old.txt new.txt",
 		RunE: func(c *cobra.Command, args []string) error {
 			o.Only, o.Size, o.Reserve = args, int64(size), int64(reserve)
-			to, err := a.output(force, "-o", file, format.value, kindOf(format.value, lab.Schema))
+			to, err := a.output(force, "-o", file, format.value, kindOf(format.value, bench.Schema))
 			if err != nil {
 				return err
 			}
 			return a.bench(c.Context(), o, to)
 		},
-		ValidArgs: lab.IDs(),
+		ValidArgs: bench.IDs(),
 		Args:      cobra.OnlyValidArgs,
 	}
 	f := c.Flags()
@@ -49,25 +49,25 @@ func (a *app) benchCommand() *cobra.Command {
 	return c
 }
 
-func (a *app) bench(ctx context.Context, o lab.Options, to sink) error {
+func (a *app) bench(ctx context.Context, o bench.Options, to sink) error {
 	if o.Time < 0 {
 		return usage("--time: %v is negative", o.Time)
 	}
 	a.orderly.Store(true)
 	start := time.Now()
-	r, err := lab.Run(ctx, o, func(id string) {
+	r, err := bench.Run(ctx, o, func(id string) {
 		if a.errTerminal {
 			fmt.Fprintf(a.streams.err, "%5.1fs  %s\n", time.Since(start).Seconds(), id)
 		}
 	})
-	if errors.Is(err, lab.ErrSpace) || errors.Is(err, lab.ErrInput) {
+	if errors.Is(err, bench.ErrSpace) || errors.Is(err, bench.ErrInput) {
 		return usage("%w", err)
 	}
 	if err != nil {
 		return err
 	}
 	var b bytes.Buffer
-	if err := lab.Render(&b, r, to.format, a.wordsOf(to)); err != nil {
+	if err := bench.Render(&b, r, to.format, a.wordsOf(to)); err != nil {
 		return err
 	}
 	return a.put(to, b.Bytes())

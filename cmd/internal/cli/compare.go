@@ -81,7 +81,7 @@ type compareOptions struct {
 
 	needAgainst []*pflag.Flag
 	rules       []gate.Budget // from percent and budgets
-	files       *output.Plan
+	files       *outfile.Plan
 }
 
 func (a *app) compare(c *cobra.Command, paths []string, o *compareOptions) (err error) {

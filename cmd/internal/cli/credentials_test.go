@@ -55,7 +55,7 @@ func writeAll(name string, formats []string) (flags string) {
 func TestNoOutputHasACredential(t *testing.T) {
 	requireGit(t)
 	scenario := enterPlanted(t)
-	git(t, ".", "init", "-q")
+	runGit(t, ".", "init", "-q")
 	commitAll(t, ".")
 	weakened := strings.NewReplacer(planted, planted+"-new", "{acks: all}", "{acks: 1, ssl.key.password: hunter2-added}").Replace(scenario)
 	files{

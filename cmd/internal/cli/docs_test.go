@@ -145,9 +145,9 @@ func TestShownCommandsRun(t *testing.T) {
 	t.Chdir(t.TempDir())
 	require.NoError(t, os.Mkdir("examples", 0o700))
 	require.NoError(t, os.WriteFile("examples/server.properties", example, 0o600))
-	git(t, ".", "init", "-q", "-b", "main")
-	git(t, ".", "add", ".")
-	git(t, ".", "commit", "-q", "-m", "the base of compare --against")
+	runGit(t, ".", "init", "-q", "-b", "main")
+	runGit(t, ".", "add", ".")
+	runGit(t, ".", "commit", "-q", "-m", "the base of compare --against")
 	done := map[string]bool{"mqsim run comparison": true, "mqsim run production-crash": true} // other tests run these
 	for _, command := range shown {
 		command = strings.TrimSpace(strings.TrimPrefix(command, "go run ./cmd/"))

@@ -168,4 +168,4 @@ func (a *app) nearest(heading i18n.Msg, list []study.Found, lang string) {
 var joined = strings.NewReplacer(" ", "", "-", "", "_", "", ".", "")
 
 // reference returns docs/reference.md.
-func reference() string { return scenarios.Reference() + discover.Reference() + audit.Reference() }
+func reference() string { return scenarios.Reference() + inputs.Reference() + audit.Reference() }

@@ -71,7 +71,7 @@ func (a *app) importFiles(args []string, file string, force bool, o *importOptio
 	if err != nil {
 		return err
 	}
-	to, err := sinkOf(files, "-o", file, "", output.Editable)
+	to, err := sinkOf(files, "-o", file, "", outfile.Editable)
 	if err != nil {
 		return err
 	}

@@ -76,7 +76,7 @@ func TestJobs(t *testing.T) {
 			j, err := readJob(filepath.Join(repo.Path("docs/ci"), c.job), c.pipeline == "main", true)
 			require.NoError(t, err)
 			dir, env := c.checkOut(t, j.depth)
-			require.Equal(t, strconv.FormatBool(j.depth > 0), git(t, dir, "rev-parse", "--is-shallow-repository"))
+			require.Equal(t, strconv.FormatBool(j.depth > 0), runGit(t, dir, "rev-parse", "--is-shallow-repository"))
 
 			runJob := func(code int) string {
 				shell := exec.Command("sh", "-c", j.script)
@@ -105,7 +105,7 @@ func (c jobCase) checkOut(t *testing.T, depth int) (dir string, env []string) {
 	t.Helper()
 	origin, dir := newRepository(t, nil), t.TempDir()
 	commit := func(side string) string {
-		git(t, origin, "rm", "-q", "-r", "--ignore-unmatch", ".")
+		runGit(t, origin, "rm", "-q", "-r", "--ignore-unmatch", ".")
 		to := origin
 		if c.files == "" {
 			to = filepath.Join(origin, "scenarios")
@@ -117,8 +117,8 @@ func (c jobCase) checkOut(t *testing.T, depth int) (dir string, env []string) {
 
 	// The target branch ends with the same change, so a job that compares with its tip finds nothing.
 	base, tip := commit("before"), commit("after")
-	head := git(t, origin, "commit-tree", "-m", "change", "-p", base, tip+"^{tree}")
-	merge := git(t, origin, "commit-tree", "-m", "merge", "-p", base, "-p", head, tip+"^{tree}")
+	head := runGit(t, origin, "commit-tree", "-m", "change", "-p", base, tip+"^{tree}")
+	merge := runGit(t, origin, "commit-tree", "-m", "merge", "-p", base, "-p", head, tip+"^{tree}")
 	env = []string{"GITHUB_ACTIONS=", "CI_DEFAULT_BRANCH=main", "CI_COMMIT_BRANCH=", "CI_MERGE_REQUEST_TARGET_BRANCH_NAME=",
 		"CI_MERGE_REQUEST_TARGET_BRANCH_SHA=", "CI_MERGE_REQUEST_DIFF_BASE_SHA="}
 	if c.pipeline != "" && c.pipeline != "main" {
@@ -126,7 +126,7 @@ func (c jobCase) checkOut(t *testing.T, depth int) (dir string, env []string) {
 	}
 	switch c.pipeline {
 	case "merged": // the branch began before the target had the cluster
-		env = append(env, "CI_MERGE_REQUEST_TARGET_BRANCH_SHA="+base, "CI_MERGE_REQUEST_DIFF_BASE_SHA="+git(t, origin, "rev-parse", base+"^"))
+		env = append(env, "CI_MERGE_REQUEST_TARGET_BRANCH_SHA="+base, "CI_MERGE_REQUEST_DIFF_BASE_SHA="+runGit(t, origin, "rev-parse", base+"^"))
 	case "fork": // origin is the fork, and the change is on its own main
 		head = tip
 	case "main":
@@ -140,12 +140,12 @@ func (c jobCase) checkOut(t *testing.T, depth int) (dir string, env []string) {
 		head = merge
 	}
 
-	git(t, origin, "branch", "request", head)
+	runGit(t, origin, "branch", "request", head)
 	clone := []string{"clone", "-q", "--single-branch", "--branch=request", "file://" + origin, "."}
 	if depth > 0 {
 		clone = append(clone, "--depth="+strconv.Itoa(depth))
 	}
-	git(t, dir, clone...)
+	runGit(t, dir, clone...)
 
 	// GitLab's cache. The program that runs is the one earlier on the PATH.
 	require.NoError(t, os.Mkdir(filepath.Join(dir, ".mqsim"), 0o755))

@@ -46,7 +46,7 @@ func (a *app) newFile(file string, force bool) error {
 	if !ok {
 		return usage("new %s: %q is not a valid scenario name; use a-z, digits, - _ and ., and start with a letter or digit (the title can be any text)", file, name)
 	}
-	to, err := a.output(force, "new", file, "", output.Editable)
+	to, err := a.output(force, "new", file, "", outfile.Editable)
 	if err != nil {
 		return err
 	}

@@ -55,8 +55,8 @@ func (s *standardOutput) Write(data []byte) (int, error) {
 const noReader = syscall.Errno(232)
 
 // files begins the plan of what a command reads and writes. Inputs are paths; - is standard input.
-func (a *app) files(force bool, inputs ...string) (*output.Plan, error) {
-	p := &output.Plan{Force: force, Summary: a.env("GITHUB_STEP_SUMMARY")}
+func (a *app) files(force bool, inputs ...string) (*outfile.Plan, error) {
+	p := &outfile.Plan{Force: force, Summary: a.env("GITHUB_STEP_SUMMARY")}
 	if out, ok := a.out.(*standardOutput); ok {
 		if f, ok := out.Writer.(*os.File); ok {
 			p.WritesTo(f)
@@ -83,9 +83,9 @@ func (a *app) forceFlag(c *cobra.Command, force *bool) {
 // sink is one output of a command: its format and where it goes.
 type sink struct {
 	format string
-	file   *output.File // nil: standard output, or
-	folder string       // a file for each run in this directory
-	force  bool         // for the files there
+	file   *outfile.File // nil: standard output, or
+	folder string        // a file for each run in this directory
+	force  bool          // for the files there
 }
 
 // printed says that the output goes to standard output.
@@ -98,7 +98,7 @@ func allIn(sinks []sink, formats ...string) bool {
 
 // inFolder plans an output of one file for each run, which is what some readers of a format want: the file ends with a slash, or is
 // a directory.
-func inFolder(files *output.Plan, flag, file, format string) (s sink, ok bool, err error) {
+func inFolder(files *outfile.Plan, flag, file, format string) (s sink, ok bool, err error) {
 	info, missing := os.Stat(file)
 	if format != "openmessaging" || (!strings.HasSuffix(file, "/") && (missing != nil || !info.IsDir())) {
 		return s, false, nil
@@ -110,7 +110,7 @@ func inFolder(files *output.Plan, flag, file, format string) (s sink, ok bool, e
 }
 
 // sinkOf plans an output. kind is what it is called within files: see kindOf.
-func sinkOf(files *output.Plan, flag, file, format string, kind output.Kind) (sink, error) {
+func sinkOf(files *outfile.Plan, flag, file, format string, kind outfile.Kind) (sink, error) {
 	if file == "" || file == "-" || file == "/dev/stdout" {
 		return sink{format: format}, nil
 	}
@@ -122,7 +122,7 @@ func sinkOf(files *output.Plan, flag, file, format string, kind output.Kind) (si
 }
 
 // output plans the only output of a command.
-func (a *app) output(force bool, flag, file, format string, kind output.Kind) (sink, error) {
+func (a *app) output(force bool, flag, file, format string, kind outfile.Kind) (sink, error) {
 	files, err := a.files(force)
 	if err != nil {
 		return sink{}, err
@@ -134,7 +134,7 @@ func (a *app) output(force bool, flag, file, format string, kind output.Kind) (s
 var schemas = map[string]string{"run": result.Schema, "audit": audit.Schema, "capacity": capacity.Schema, "verdict": gate.Schema}
 
 // kindOf is the kind of a file in one of a command's formats: JSON is told apart by its schema.
-func kindOf(format, schema string) output.Kind {
+func kindOf(format, schema string) outfile.Kind {
 	if of, own, found := strings.Cut(format, "-"); found && schemas[of] != "" {
 		format, schema = own, schemas[of]
 	}
@@ -142,11 +142,11 @@ func kindOf(format, schema string) output.Kind {
 	case "result":
 		return result.Schema
 	case "json", "baseline":
-		return output.Kind(schema)
+		return outfile.Kind(schema)
 	case "junit-strict":
 		return "junit"
 	}
-	return output.Kind(format)
+	return outfile.Kind(format)
 }
 
 // look is how a report looks there: colour and the terminal's width are for standard output only.
@@ -231,7 +231,7 @@ func (a *app) writeEach(f *result.File, s sink, o report.Options) error {
 	var sinks []sink
 	for _, r := range f.Results {
 		name := strings.NewReplacer("/", "-", `\`, "-").Replace(fmt.Sprintf("%s-%s-%d.json", r.Scenario, r.System, r.Seed))
-		to, err := a.output(s.force, "-f "+s.format, filepath.Join(s.folder, name), s.format, output.Kind(s.format))
+		to, err := a.output(s.force, "-f "+s.format, filepath.Join(s.folder, name), s.format, outfile.Kind(s.format))
 		if err != nil {
 			return err
 		}

@@ -97,7 +97,7 @@ func TestEveryFormatHasAMark(t *testing.T) {
 				content = fmt.Sprintf(`{"schema": %q}`, kind)
 			}
 			for range 2 {
-				f, err := (&output.Plan{}).File("-o", c.Name()+"."+format, kind)
+				f, err := (&outfile.Plan{}).File("-o", c.Name()+"."+format, kind)
 				require.NoError(t, err)
 				require.NoError(t, f.Put([]byte(content)))
 			}

@@ -14,7 +14,7 @@ func TestRecordsNameTheirFile(t *testing.T) {
 	if _, err := os.Stat("/dev/full"); os.IsNotExist(err) {
 		t.Skip("this system has no /dev/full")
 	}
-	f, err := (&output.Plan{}).File("--history", "/dev/full", "history")
+	f, err := (&outfile.Plan{}).File("--history", "/dev/full", "history")
 	require.NoError(t, err)
 	_, err = record{f}.Write([]byte("line\n"))
 	require.ErrorContains(t, err, "writing --history /dev/full: no space left on device")

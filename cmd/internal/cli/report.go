@@ -44,7 +44,7 @@ func (r *rendering) registerOutputs(a *app, c *cobra.Command, formats []string) 
 }
 
 // sinks are what -f, -o and the repeatable --out ask for. Files are tried before anything runs.
-func (r *rendering) sinks(files *output.Plan, schema string) ([]sink, error) {
+func (r *rendering) sinks(files *outfile.Plan, schema string) ([]sink, error) {
 	first, err := r.sink(files, "-o", r.output, r.format.value, schema)
 	if err != nil {
 		return nil, err
@@ -70,7 +70,7 @@ func (r *rendering) sinks(files *output.Plan, schema string) ([]sink, error) {
 	return out, nil
 }
 
-func (r *rendering) sink(files *output.Plan, flag, file, format, schema string) (sink, error) {
+func (r *rendering) sink(files *outfile.Plan, flag, file, format, schema string) (sink, error) {
 	if s, ok, err := inFolder(files, flag, file, format); ok {
 		return s, err
 	}

@@ -345,11 +345,11 @@ func (a *app) applyVariation(c *cobra.Command, o *runOptions, opt *runner.Option
 // runFiles are the outputs of run.
 type runFiles struct {
 	reports        []sink
-	trace, history *output.File // nil: not wanted
+	trace, history *outfile.File // nil: not wanted
 }
 
 // plan finds out before anything runs whether the outputs can be written.
-func (o *runOptions) plan(files *output.Plan) (to runFiles, err error) {
+func (o *runOptions) plan(files *outfile.Plan) (to runFiles, err error) {
 	schema := result.Schema
 	if len(o.whatIf) > 0 {
 		schema = result.WhatIfSchema
@@ -364,8 +364,8 @@ func (o *runOptions) plan(files *output.Plan) (to runFiles, err error) {
 	}
 	for _, r := range []struct {
 		flag, name string
-		kind       output.Kind
-		file       **output.File
+		kind       outfile.Kind
+		file       **outfile.File
 	}{{"--trace", o.trace, "trace", &to.trace}, {"--history", o.history, historyKind(o.history), &to.history}} {
 		if r.name != "" {
 			if *r.file, err = files.File(r.flag, r.name, r.kind); err != nil {
@@ -386,7 +386,7 @@ func isDiskFull(err error) bool {
 	return errors.Is(err, syscall.ENOSPC) || errors.Is(err, syscall.EDQUOT) || errors.Is(err, syscall.EFBIG)
 }
 
-func historyKind(file string) output.Kind {
+func historyKind(file string) outfile.Kind {
 	if strings.HasSuffix(file, ".edn") {
 		return "jepsen"
 	}
@@ -398,7 +398,7 @@ func lockDataDir(dir string) (unlock func(), err error) {
 	if err := os.MkdirAll(dir, 0o755); err != nil { // the place was found writable, so the disk has failed
 		return nil, &sim.DataDirError{Err: err}
 	}
-	unlock, err = output.Lock(dir)
+	unlock, err = outfile.Lock(dir)
 	if err != nil {
 		return nil, usage("--data-dir %s: %w", dir, err)
 	}
@@ -406,7 +406,7 @@ func lockDataDir(dir string) (unlock func(), err error) {
 }
 
 // record is a trace or a history while it is written, and says which of them fails.
-type record struct{ *output.File }
+type record struct{ *outfile.File }
 
 func (r record) Write(b []byte) (int, error) {
 	n, err := r.File.Write(b)
@@ -419,7 +419,7 @@ func (r record) Write(b []byte) (int, error) {
 // closeRecords ends the trace and the history, which are kept only as a whole.
 func (to *runFiles) closeRecords(whole bool) error {
 	var errs []error
-	for _, f := range []*output.File{to.trace, to.history} {
+	for _, f := range []*outfile.File{to.trace, to.history} {
 		if f != nil {
 			if err := f.Close(whole); err != nil {
 				errs = append(errs, i18n.Errorf("writing %s: %w", f, err))

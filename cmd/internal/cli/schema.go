@@ -17,7 +17,7 @@ func (a *app) schemaCommand() *cobra.Command {
 		Example: "  mqsim schema -o scenario.schema.json",
 		Args:    cobra.NoArgs,
 		RunE: func(*cobra.Command, []string) error {
-			to, err := a.output(force, "-o", file, "json", output.JSONSchema)
+			to, err := a.output(force, "-o", file, "json", outfile.JSONSchema)
 			if err != nil {
 				return err
 			}

@@ -18,16 +18,16 @@ import (
 
 // sessionFiles are the files that a session of serve writes besides its report.
 type sessionFiles struct {
-	ready   *output.File // --ready-file
-	own     string       // the ready file by which 'mqsim fault' finds this process
-	record  *output.File // --record
-	partial *os.File     // holds the recording while the session runs, and survives kill -9
-	keep    bool         // partial is all that is left of the session
-	written []string     // ready files
+	ready   *outfile.File // --ready-file
+	own     string        // the ready file by which 'mqsim fault' finds this process
+	record  *outfile.File // --record
+	partial *os.File      // holds the recording while the session runs, and survives kill -9
+	keep    bool          // partial is all that is left of the session
+	written []string      // ready files
 }
 
 // planSessionFiles checks the outputs as all others are checked, and creates the partial recording.
-func planSessionFiles(plan *output.Plan, ready, record string) (f *sessionFiles, err error) {
+func planSessionFiles(plan *outfile.Plan, ready, record string) (f *sessionFiles, err error) {
 	f = &sessionFiles{}
 	if ready != "" {
 		if f.ready, err = plan.File("--ready-file", ready, "ready file"); err != nil {
@@ -38,7 +38,7 @@ func planSessionFiles(plan *output.Plan, ready, record string) (f *sessionFiles,
 	if record == "" {
 		return f, nil
 	}
-	if f.record, err = plan.File("--record", record, output.Recording); err != nil {
+	if f.record, err = plan.File("--record", record, outfile.Recording); err != nil {
 		return nil, err
 	}
 	f.record.Private = true // it holds the messages

@@ -323,7 +323,7 @@ func hasStartedUp(server *serve.Server) bool {
 	for _, name := range server.Workers() {
 		delete(usage.Clients, name)
 	}
-	return len(usage.Clients) > 0 || usage.Requests[gate.Produce].Last > 0
+	return len(usage.Clients) > 0 || usage.Requests[gateway.Produce].Last > 0
 }
 
 // tailBuffer keeps the last 64 KiB that were written to it.

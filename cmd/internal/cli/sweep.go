@@ -120,7 +120,7 @@ func (a *app) sweep(c *cobra.Command, args []string, o *sweepOptions) error {
 }
 
 // plan finds out before anything runs whether the outputs can be written.
-func (o *sweepOptions) plan(files *output.Plan) (to sink, err error) {
+func (o *sweepOptions) plan(files *outfile.Plan) (to sink, err error) {
 	if to, err = sinkOf(files, "-o", o.output, o.form.value, kindOf(o.form.value, sweep.SummarySchema)); err != nil {
 		return to, err
 	}
@@ -219,7 +219,7 @@ func (a *app) keepFinding(base, text string) (path string, err error) {
 			return path, nil
 		}
 		if errors.Is(err, fs.ErrNotExist) {
-			to, err := a.output(false, "--shrink", path, "", output.Editable)
+			to, err := a.output(false, "--shrink", path, "", outfile.Editable)
 			if err != nil {
 				return path, err
 			}
@@ -366,7 +366,7 @@ func replaceable(path string, merged *sweep.Store, force bool) error {
 	if err != nil || force {
 		return nil // there is none, or it was looked at before
 	}
-	unlock, err := output.Lock(path)
+	unlock, err := outfile.Lock(path)
 	if err != nil {
 		return err
 	}
@@ -404,7 +404,7 @@ func (a *app) mergeCommand() *cobra.Command {
 		if err != nil {
 			return err
 		}
-		lines, err := sinkOf(files, "--results", results, "", output.SweepResults)
+		lines, err := sinkOf(files, "--results", results, "", outfile.SweepResults)
 		if err != nil {
 			return err
 		}

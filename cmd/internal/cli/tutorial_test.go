@@ -133,7 +133,7 @@ func (r *tutorialReader) runLine(t *testing.T, line string) {
 	words := splitCommand(lineComment.ReplaceAllString(line, ""))
 	switch words[0] {
 	case "git":
-		git(t, ".", words[1:]...)
+		runGit(t, ".", words[1:]...)
 	case "cd":
 		t.Chdir(words[1])
 	case "mkdir":

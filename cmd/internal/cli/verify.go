@@ -98,10 +98,10 @@ func verificationError(r *verify.Report) error {
 }
 
 // resolve checks the directories that the flags name.
-func (o *verifyOptions) resolve(files *output.Plan) (opt verify.Options, err error) {
+func (o *verifyOptions) resolve(files *outfile.Plan) (opt verify.Options, err error) {
 	opt = verify.Options{Systems: o.systems, Set: o.sets, Seeds: o.seeds.seeds, Fetch: o.fetch, Keep: o.keep}
 	for _, home := range o.homes {
-		d, err := dist.Open(home)
+		d, err := install.Open(home)
 		if err != nil {
 			return opt, err
 		}
@@ -115,7 +115,7 @@ func (o *verifyOptions) resolve(files *output.Plan) (opt verify.Options, err err
 			return opt, err
 		}
 	}
-	opt.Cache, err = dist.UserCache()
+	opt.Cache, err = install.UserCache()
 	return opt, err
 }
 

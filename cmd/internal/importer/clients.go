@@ -10,7 +10,7 @@ import (
 )
 
 // addClientFile adds the properties of a file, most of which belong to one kind of client.
-func (r *reader) addClientFile(owner deploy.Client, list source.Items) {
+func (r *reader) addClientFile(owner deployment.Client, list source.Items) {
 	table, other := product.Tables()[owner.Model], models.ProducerSection+models.ConsumerSection-owner.Section
 	for _, it := range native.TranslateLibrdkafka(list) {
 		r.Out.UsesBroker(owner.Model, it)
@@ -22,7 +22,7 @@ func (r *reader) addClientFile(owner deploy.Client, list source.Items) {
 	}
 
 	if native.IsLibrdkafka(list) {
-		producers := deploy.Client{Model: owner.Model, Section: models.ProducerSection}
+		producers := deployment.Client{Model: owner.Model, Section: models.ProducerSection}
 		r.Out.Clients[producers] = native.CapRequestTimeout(r.Out.Clients[producers])
 	}
 }
@@ -34,12 +34,12 @@ func (r *reader) assumeBrokers() {
 	}
 	for _, model := range source.SortedKeys(r.Out.Uses) {
 		use, listed := r.Out.Uses[model], 0
-		if deploy.IsAddressList(use) && !source.Unset(use.Value) {
-			listed = min(len(deploy.HostsOf(use.Value)), 9)
+		if deployment.IsAddressList(use) && !source.Unset(use.Value) {
+			listed = min(len(deployment.HostsOf(use.Value)), 9)
 		}
 		r.Log.Assume(model, use.At, "", "the files configure only clients, so a replicated cluster is assumed; pass the brokers' configuration files too")
 		why := i18n.T("assumed: the files configure only clients")
-		m := &deploy.Machine{Model: model, Role: "broker", Name: model, At: use.At, Count: max(3, listed), Counted: true,
+		m := &deployment.Machine{Model: model, Role: "broker", Name: model, At: use.At, Count: max(3, listed), Counted: true,
 			CountFrom: Assumed, CountWhy: why}
 		m.Defaults = (&source.Notes{}).ReadProperties(product.PresetNamed("assumption", model).Settings, use.At)
 		for i := range m.Defaults {
@@ -54,7 +54,7 @@ func (r *reader) assumeBrokers() {
 		}
 		r.Out.BrokerGroups(m, 2, 1)
 		if listed > 0 {
-			r.Out.Machines = append(r.Out.Machines, &deploy.Machine{Model: model, Role: "namesrv", Name: use.As, Count: listed, At: use.At})
+			r.Out.Machines = append(r.Out.Machines, &deployment.Machine{Model: model, Role: "namesrv", Name: use.As, Count: listed, At: use.At})
 		}
 	}
 }

@@ -133,7 +133,7 @@ type Stream struct {
 }
 
 // Fact is something about the cluster as it is that wants a look.
-type Fact = deploy.Fact
+type Fact = deployment.Fact
 
 // Spell writes a setting as the files of this cluster do: KAFKA_MIN_INSYNC_REPLICAS=2.
 func (c *Cluster) Spell(name, value string) string { return c.style.Write(name, value) }
@@ -165,9 +165,9 @@ func (c *Cluster) keyFrom(name string, value any, at Place, from Origin, why res
 }
 
 // countKey adds a key that counts the servers of machines.
-func (c *Cluster) countKey(name string, n int, machines []*deploy.Machine) {
+func (c *Cluster) countKey(name string, n int, machines []*deployment.Machine) {
 	m := machines[0]
-	if i := slices.IndexFunc(machines, func(m *deploy.Machine) bool { return m.CountFrom == "" }); i >= 0 {
+	if i := slices.IndexFunc(machines, func(m *deployment.Machine) bool { return m.CountFrom == "" }); i >= 0 {
 		m = machines[i]
 	}
 	c.keyFrom(name, n, source.OrPlace(m.CountAt, m.At), m.CountFrom, m.CountWhy)
@@ -176,10 +176,10 @@ func (c *Cluster) countKey(name string, n int, machines []*deploy.Machine) {
 // clusterReader turns a Deployment into clusters. It knows no format.
 type clusterReader struct {
 	work.Env
-	nearby *discover.Finder
+	nearby *nearby.Finder
 	native *native.Reader
 	images *image.Reader
-	checks *check.Runner
+	checks *startup.Runner
 	groups *group.Grouper
 
 	concerns     map[int]*Cluster // the cluster of a warning, by its index, if that is known
@@ -193,8 +193,8 @@ func (r *clusterReader) clusters() []*Cluster {
 	}
 	type id struct{ model, cluster string }
 	var order []id
-	groups := map[id][]*deploy.Machine{}
-	add := func(k id, machines ...*deploy.Machine) {
+	groups := map[id][]*deployment.Machine{}
+	add := func(k id, machines ...*deployment.Machine) {
 		if _, there := groups[k]; !there {
 			order = append(order, k)
 		}
@@ -232,7 +232,7 @@ func (r *clusterReader) clusters() []*Cluster {
 		if c == nil {
 			continue
 		}
-		r.Work.Check(check.Members(machines))
+		r.Work.Check(startup.Members(machines))
 		c.Facts = append(r.checks.FaultsOf(k.model, k.cluster), c.Facts...)
 		r.clientSettings(c)
 		r.noteTLS(c, machines)
@@ -253,8 +253,8 @@ func (r *clusterReader) clusters() []*Cluster {
 }
 
 // locate notes where a missing setting of the cluster is added.
-func (r *clusterReader) locate(machines []*deploy.Machine, c *Cluster) {
-	if i := slices.IndexFunc(machines, deploy.IsBroker); i >= 0 {
+func (r *clusterReader) locate(machines []*deployment.Machine, c *Cluster) {
+	if i := slices.IndexFunc(machines, deployment.IsBroker); i >= 0 {
 		c.At, c.Under = configPlace(machines[i]), machines[i].Under
 	} else if len(c.Streams) > 0 {
 		c.At = c.Streams[0].At
@@ -264,23 +264,23 @@ func (r *clusterReader) locate(machines []*deploy.Machine, c *Cluster) {
 }
 
 // title is what people call a cluster: by its resource, its file, or the folder of its files.
-func title(cluster, model string, machines []*deploy.Machine) string {
+func title(cluster, model string, machines []*deployment.Machine) string {
 	if cluster != "" || len(machines) == 0 {
 		return cmp.Or(cluster, model)
 	}
 	file := machines[0].At.File
-	if i := slices.IndexFunc(machines, deploy.IsBroker); i >= 0 && machines[i].InKubernetes && strings.Contains(filepath.ToSlash(file), "templates/") {
-		if slices.ContainsFunc(machines, func(m *deploy.Machine) bool { return deploy.IsBroker(m) && m.Name != machines[i].Name }) {
+	if i := slices.IndexFunc(machines, deployment.IsBroker); i >= 0 && machines[i].InKubernetes && strings.Contains(filepath.ToSlash(file), "templates/") {
+		if slices.ContainsFunc(machines, func(m *deployment.Machine) bool { return deployment.IsBroker(m) && m.Name != machines[i].Name }) {
 			return model
 		}
 		return machines[i].Name
 	}
-	same := func(m *deploy.Machine) bool { return m.At.File == file }
-	if !slices.ContainsFunc(machines, func(m *deploy.Machine) bool { return !same(m) }) {
+	same := func(m *deployment.Machine) bool { return m.At.File == file }
+	if !slices.ContainsFunc(machines, func(m *deployment.Machine) bool { return !same(m) }) {
 		return filepath.Base(file)
 	}
 	folder := filepath.Dir(file)
-	for filepath.Dir(folder) != folder && slices.ContainsFunc(machines, func(m *deploy.Machine) bool {
+	for filepath.Dir(folder) != folder && slices.ContainsFunc(machines, func(m *deployment.Machine) bool {
 		return !source.Within(filepath.ToSlash(filepath.Clean(m.At.File)), filepath.ToSlash(folder))
 	}) {
 		folder = filepath.Dir(folder)
@@ -309,11 +309,11 @@ func entryName(cluster, model string, others []*Cluster) string {
 // settings sorts what machines have into what they share and what single ones have. names are those of the hosts, in the
 // order of the machines. use says of an item under which name and with which value the scenario has it; ok is false if it is
 // said in another way, or counted already.
-func (r *clusterReader) settings(c *Cluster, machines []*deploy.Machine, names []string, use func(*deploy.Machine, source.Item) (source.Item, bool)) {
+func (r *clusterReader) settings(c *Cluster, machines []*deployment.Machine, names []string, use func(*deployment.Machine, source.Item) (source.Item, bool)) {
 	values := make([]map[string]Value, len(machines))
 	var order []string
 	seen := map[string]bool{}
-	done := map[*deploy.Machine]map[string]Value{}
+	done := map[*deployment.Machine]map[string]Value{}
 	for i, m := range machines {
 		if done[m] == nil {
 			done[m] = r.known(c, models.Broker, m.Items, func(it source.Item) (source.Item, bool) { return use(m, it) }, func(name string) {
@@ -354,7 +354,7 @@ func (r *clusterReader) settings(c *Cluster, machines []*deploy.Machine, names [
 
 // configPlace returns where a missing setting of a server is added. That is the file that a container mounts, unless
 // variables configure it.
-func configPlace(m *deploy.Machine) Place {
+func configPlace(m *deployment.Machine) Place {
 	inFile := m.Style == product.ConfStyle || m.Style == product.PropertiesStyle
 	i := slices.IndexFunc(m.Items, func(it source.Item) bool {
 		return it.As == "" && it.From == "" && !it.At.IsZero() && it.At.File != m.At.File
@@ -482,7 +482,7 @@ func (r *clusterReader) clientSettings(c *Cluster) {
 	c.spring = len(r.native.Applications)+len(r.native.ApplicationVariables) > 0
 	for _, s := range []models.Section{models.ProducerSection, models.ConsumerSection} {
 		var order []string
-		found := r.known(c, s, r.Out.Clients[deploy.Client{Model: c.Model, Section: s}], nil, func(name string) {
+		found := r.known(c, s, r.Out.Clients[deployment.Client{Model: c.Model, Section: s}], nil, func(name string) {
 			if !slices.Contains(order, name) {
 				order = append(order, name)
 			}
@@ -494,11 +494,11 @@ func (r *clusterReader) clientSettings(c *Cluster) {
 }
 
 // volumesOf notes the servers of a role whose data is lost with their container.
-func (c *Cluster) volumesOf(role string, machines []*deploy.Machine) {
+func (c *Cluster) volumesOf(role string, machines []*deployment.Machine) {
 	var names []string
 	at, dir := source.Place{}, ""
 	for _, m := range machines {
-		if m.Disk == deploy.DiskLost && !slices.Contains(names, source.Starred(m.Name)) {
+		if m.Disk == deployment.DiskLost && !slices.Contains(names, source.Starred(m.Name)) {
 			names, at, dir = append(names, source.Starred(m.Name)), cmp.Or(at, m.DiskAt, m.At), cmp.Or(dir, source.Short(m.MissedDir))
 		}
 	}
@@ -506,9 +506,9 @@ func (c *Cluster) volumesOf(role string, machines []*deploy.Machine) {
 		return
 	}
 	text := i18n.Textf("no volume holds the data of %s, so it is lost when the container is recreated", strings.Join(names, ", "))
-	if slices.ContainsFunc(machines, func(m *deploy.Machine) bool { return m.UnnamedVolume }) {
+	if slices.ContainsFunc(machines, func(m *deployment.Machine) bool { return m.UnnamedVolume }) {
 		text = i18n.Textf("%s; an anonymous volume does not count, because docker compose down abandons it", text)
-	} else if dir != "" && slices.ContainsFunc(machines, func(m *deploy.Machine) bool { return m.Role == "zookeeper" && m.Store != "" }) {
+	} else if dir != "" && slices.ContainsFunc(machines, func(m *deployment.Machine) bool { return m.Role == "zookeeper" && m.Store != "" }) {
 		text = i18n.Textf(
 			"no volume holds the transaction log of %s in %s, so its latest data is lost when the container is recreated", strings.Join(names, ", "), dir)
 	} else if dir != "" {
@@ -518,7 +518,7 @@ func (c *Cluster) volumesOf(role string, machines []*deploy.Machine) {
 }
 
 // sharedHosts groups the servers that run on one host. names are those of the machines in the scenario.
-func (c *Cluster) sharedHosts(machines []*deploy.Machine, names []string) {
+func (c *Cluster) sharedHosts(machines []*deployment.Machine, names []string) {
 	hosts := map[string][]string{}
 	for i, m := range machines {
 		added := m.Installed && slices.Index(machines, m) < i // by --nodes, so it has a host of its own
@@ -535,10 +535,10 @@ func (c *Cluster) sharedHosts(machines []*deploy.Machine, names []string) {
 
 // sharedAddresses groups the brokers and coordinators whose files give them one address. A container counts as a host of
 // its own, and so does each of several brokers for which one file stands.
-func (c *Cluster) sharedAddresses(brokers []*deploy.Machine, names []string, prefix string, coordinators []string) {
+func (c *Cluster) sharedAddresses(brokers []*deployment.Machine, names []string, prefix string, coordinators []string) {
 	hosts := map[string][]string{}
 	for i, m := range brokers[:min(len(brokers), len(names))] {
-		addresses := slices.DeleteFunc(m.Addresses(), func(a string) bool { return deploy.Loopback(a) || source.Unset(a) })
+		addresses := slices.DeleteFunc(m.Addresses(), func(a string) bool { return deployment.Loopback(a) || source.Unset(a) })
 		if m.Contained || (m.Installed && !m.Loose) || len(addresses) == 0 || slices.Contains(brokers[:i], m) {
 			continue
 		}
@@ -546,7 +546,7 @@ func (c *Cluster) sharedAddresses(brokers []*deploy.Machine, names []string, pre
 		hosts[addresses[shared]] = append(hosts[addresses[shared]], names[i])
 	}
 	for i, address := range coordinators[:min(len(coordinators), 9)] {
-		if (len(brokers) == 0 || !brokers[0].Contained) && !deploy.Loopback(address) && !source.Unset(address) && !source.PlaceholderHost.MatchString(address) {
+		if (len(brokers) == 0 || !brokers[0].Contained) && !deployment.Loopback(address) && !source.Unset(address) && !source.PlaceholderHost.MatchString(address) {
 			hosts[address] = append(hosts[address], prefix+"-"+strconv.Itoa(i+1))
 		}
 	}
@@ -568,8 +568,8 @@ func numbered(prefix string, n int) []string {
 
 // coordinatorSettings gives the entry those settings of controllers or NameServers that match own. They replace what
 // the brokers' files say, because the scenario has one section for all servers.
-func (r *clusterReader) coordinatorSettings(c *Cluster, coordinators []*deploy.Machine, own *lazyregexp.Regexp) {
-	found := r.known(c, models.Broker, deploy.Written(coordinators), func(it source.Item) (source.Item, bool) {
+func (r *clusterReader) coordinatorSettings(c *Cluster, coordinators []*deployment.Machine, own *lazyregexp.Regexp) {
+	found := r.known(c, models.Broker, deployment.Written(coordinators), func(it source.Item) (source.Item, bool) {
 		return it, own.MatchString(it.Name) && product.Tables()[c.Model].Find(models.Broker, it.Name) != nil
 	}, func(string) {})
 	for _, name := range source.SortedKeys(found) {

@@ -108,9 +108,9 @@ func warningsOf(inv *Inventory) string {
 }
 
 // evaluated returns the file /out that a script writes in the pod kafka-2.
-func evaluated(script string) (string, *deploy.Trace) {
+func evaluated(script string) (string, *deployment.Trace) {
 	r := newReader(Options{})
-	c := &deploy.Container{Hostname: "kafka-2", Command: image.InShell(&source.Tree{Text: script}), Env: source.Items{{Name: "N", Value: "3"}}}
+	c := &deployment.Container{Hostname: "kafka-2", Command: image.InShell(&source.Tree{Text: script}), Env: source.Items{{Name: "N", Value: "3"}}}
 	t := r.images.TraceOf(c)
 	return strings.TrimSpace(source.Revealed(r.images.ShellOf(c, nil).ReadFile("/out").Text())), t
 }

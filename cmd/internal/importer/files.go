@@ -297,7 +297,7 @@ func (r *reader) settingsFile(text string, at Place) {
 	if !r.Log.Admits(source.Settings, text, at) {
 		return
 	}
-	m := &deploy.Machine{Role: "broker", Loose: true, At: at}
+	m := &deployment.Machine{Role: "broker", Loose: true, At: at}
 	list := (&source.Notes{}).ReadProperties(text, at)
 	switch {
 	case native.ErlangStart.MatchString(text):
@@ -306,7 +306,7 @@ func (r *reader) settingsFile(text string, at Place) {
 		r.Out.Machines = append(r.Out.Machines, m)
 		return
 	case isEnv(text):
-		if c := (&deploy.Container{Env: r.native.ReadEnv(text, at, nil)}); c.Count(image.BrokerVariable) > 1 && len(r.compose.ComposeFiles) == 0 {
+		if c := (&deployment.Container{Env: r.native.ReadEnv(text, at, nil)}); c.Count(image.BrokerVariable) > 1 && len(r.compose.ComposeFiles) == 0 {
 			m.Model, m.Style, m.Items = "kafka", product.EnvStyle, r.images.KafkaVariables(c.Env, &product.Preset{}, false)
 			r.Out.Machines = append(r.Out.Machines, m)
 		} else if strings.Contains(path.Base(at.File), "rabbitmq-env") {
@@ -340,7 +340,7 @@ func (r *reader) settingsFile(text string, at Place) {
 	case model == "":
 		r.Log.Unread("", at, "", "the file has no setting of Kafka, RocketMQ or RabbitMQ")
 	case section != models.Broker:
-		r.addClientFile(deploy.Client{Model: model, Section: section}, r.Log.ReadProperties(text, at))
+		r.addClientFile(deployment.Client{Model: model, Section: section}, r.Log.ReadProperties(text, at))
 	case model == "rabbitmq":
 		m.Model, m.Style, m.Items = model, product.ConfStyle, native.ReadConf(&r.Log.Notes, text, at)
 		r.nearbyDefinitions(m.Items)

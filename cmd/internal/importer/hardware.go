@@ -20,20 +20,20 @@ const (
 )
 
 // sizesOf notes the CPU, the memory and the disk of the brokers.
-func (c *Cluster) sizesOf(brokers []*deploy.Machine) {
+func (c *Cluster) sizesOf(brokers []*deployment.Machine) {
 	c.hardware = listHardware(brokers)
 	for _, m := range brokers {
-		why := func(differs func(*deploy.Machine) bool) result.Text {
+		why := func(differs func(*deployment.Machine) bool) result.Text {
 			if slices.ContainsFunc(brokers, differs) {
 				return i18n.Textf("that of %s; the other servers differ", m.Label())
 			}
 			return i18n.Raw(m.Instance)
 		}
 		if m.MilliCPU > 0 && c.cpu == nil {
-			c.cpu = cpuOf(m, why(func(o *deploy.Machine) bool { return o.MilliCPU != m.MilliCPU }))
+			c.cpu = cpuOf(m, why(func(o *deployment.Machine) bool { return o.MilliCPU != m.MilliCPU }))
 		}
 		if m.Memory > 0 && c.Memory.Value == "" {
-			c.Memory = Value{Name: "memory", Value: source.SizeText(m.Memory), At: m.At, Why: why(func(o *deploy.Machine) bool { return o.Memory != m.Memory })}
+			c.Memory = Value{Name: "memory", Value: source.SizeText(m.Memory), At: m.At, Why: why(func(o *deployment.Machine) bool { return o.Memory != m.Memory })}
 		}
 		if m.Space > 0 && c.Disk.Value == "" {
 			c.Disk = Value{Name: "capacity", Value: source.SizeText(min(m.Space, maxDisk)), At: m.At}
@@ -48,8 +48,8 @@ func (c *Cluster) sizesOf(brokers []*deploy.Machine) {
 // instance, disk.size and disk.class. Where brokers differ, a value lists the alternatives.
 func (c *Cluster) Hardware() []Value { return c.hardware }
 
-func listHardware(brokers []*deploy.Machine) (list []Value) {
-	add := func(name string, describe func(*deploy.Machine) (text string, isKnown bool)) {
+func listHardware(brokers []*deployment.Machine) (list []Value) {
+	add := func(name string, describe func(*deployment.Machine) (text string, isKnown bool)) {
 		var texts []string
 		var at Place
 		for _, m := range brokers {
@@ -64,17 +64,19 @@ func listHardware(brokers []*deploy.Machine) (list []Value) {
 		}
 	}
 
-	add("cpu", func(m *deploy.Machine) (string, bool) { return result.Ratio(m.MilliCPU, 1000).String(), m.MilliCPU > 0 })
-	add("memory", func(m *deploy.Machine) (string, bool) { return source.SizeText(m.Memory), m.Memory > 0 })
-	add("requests", func(m *deploy.Machine) (string, bool) { return m.Requests, m.Requests != "" })
-	add("instance", func(m *deploy.Machine) (string, bool) { return m.Instance, m.Instance != "" })
-	add("disk.size", func(m *deploy.Machine) (string, bool) { return source.SizeText(m.Space), m.Space > 0 })
-	add("disk.class", func(m *deploy.Machine) (string, bool) { return m.DiskClass, m.DiskClass != "" })
+	add("cpu", func(m *deployment.Machine) (string, bool) {
+		return result.Ratio(m.MilliCPU, 1000).String(), m.MilliCPU > 0
+	})
+	add("memory", func(m *deployment.Machine) (string, bool) { return source.SizeText(m.Memory), m.Memory > 0 })
+	add("requests", func(m *deployment.Machine) (string, bool) { return m.Requests, m.Requests != "" })
+	add("instance", func(m *deployment.Machine) (string, bool) { return m.Instance, m.Instance != "" })
+	add("disk.size", func(m *deployment.Machine) (string, bool) { return source.SizeText(m.Space), m.Space > 0 })
+	add("disk.class", func(m *deployment.Machine) (string, bool) { return m.DiskClass, m.DiskClass != "" })
 	return list
 }
 
 // cpuOf returns the keys under cpu for a server. Cores are whole, so a limit of 1.5 becomes two at three quarters of the speed.
-func cpuOf(m *deploy.Machine, why result.Text) []Value {
+func cpuOf(m *deployment.Machine, why result.Text) []Value {
 	milli := min(m.MilliCPU, maxCores*1000)
 	cores := (milli + 999) / 1000
 	if strings.Contains(m.Instance, ".t3.") {

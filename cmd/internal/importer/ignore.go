@@ -19,7 +19,7 @@ type Check struct {
 // Checks lists the start-up checks.
 func Checks() []Check {
 	var out []Check
-	for _, c := range check.All {
+	for _, c := range startup.All {
 		out = append(out, Check{ID: c.ID, Doc: c.Doc.Text(), Source: c.Source})
 	}
 	return out
@@ -36,7 +36,7 @@ func Ignorable(id string) bool {
 	if name, ok := strings.CutPrefix(id, unreadPrefix); ok {
 		return name != ""
 	}
-	return slices.ContainsFunc(check.All, func(c check.Check) bool { return c.ID == id })
+	return slices.ContainsFunc(startup.All, func(c startup.Check) bool { return c.ID == id })
 }
 
 // Ignored is a fault, a warning or an omission that Options.Ignore has suppressed.

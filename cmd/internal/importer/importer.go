@@ -156,7 +156,7 @@ func (r *reader) readClusters(files []File) []*Cluster {
 	for _, m := range r.Out.Machines { // a refused file can hold what a server seems to lack
 		m.Leftovers = m.Leftovers || len(r.Files.Refusals) > 0
 	}
-	if r.Files.Opened > source.MaxOpened || r.Out.Releases > deploy.MaxReleases {
+	if r.Files.Opened > source.MaxOpened || r.Out.Releases > deployment.MaxReleases {
 		r.Log.OverLimit("", Place{File: files[0].Name}, "the files refer to too many others, so not all of those were read")
 	}
 	r.assumeBrokers()

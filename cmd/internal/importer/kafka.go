@@ -19,17 +19,17 @@ import (
 )
 
 // kafka makes an entry of the machines of a cluster.
-func (r *clusterReader) kafka(name string, machines []*deploy.Machine) *Cluster {
-	var brokers, controllers, keepers []*deploy.Machine // a machine can be both of the first
+func (r *clusterReader) kafka(name string, machines []*deployment.Machine) *Cluster {
+	var brokers, controllers, keepers []*deployment.Machine // a machine can be both of the first
 	for _, m := range machines {
 		if m.Role == "zookeeper" {
 			keepers = append(keepers, m)
 			continue
 		}
-		if deploy.IsBroker(m) {
+		if deployment.IsBroker(m) {
 			brokers = append(brokers, m)
 		}
-		if deploy.IsController(m) {
+		if deployment.IsController(m) {
 			controllers = append(controllers, m)
 		}
 	}
@@ -41,14 +41,14 @@ func (r *clusterReader) kafka(name string, machines []*deploy.Machine) *Cluster 
 		return nil
 	}
 	keepers = r.groups.UsedZooKeepers(keepers, brokers)
-	machines = slices.DeleteFunc(slices.Clone(machines), func(m *deploy.Machine) bool { return m.Role == "zookeeper" && !slices.Contains(keepers, m) })
+	machines = slices.DeleteFunc(slices.Clone(machines), func(m *deployment.Machine) bool { return m.Role == "zookeeper" && !slices.Contains(keepers, m) })
 	c := &Cluster{Model: "kafka"}
 	k := &kafkaCluster{r: r, Cluster: c, topics: topics, keepers: keepers}
 	k.style = product.PropertiesStyle
 	if len(brokers) > 0 {
 		k.style = brokers[0].Style
 	}
-	written := deploy.Written(machines)
+	written := deployment.Written(machines)
 	kraft := written.Get("process.roles") != "" || (!written.Has("zookeeper.connect") &&
 		written.Get("controller.quorum.voters")+written.Get("controller.quorum.bootstrap.servers") != "")
 	for _, t := range topics {
@@ -63,14 +63,14 @@ func (r *clusterReader) kafka(name string, machines []*deploy.Machine) *Cluster 
 	kraft = kraft || models.CompareVersions(c.full, "4.0") >= 0 || (len(machines) == 0 && models.CompareVersions(c.full, "3.3") >= 0)
 	k.brokers = r.groups.Changed(r.groups.Each(brokers))
 	k.countBrokers()
-	dedicated := deploy.EachServer(slices.DeleteFunc(slices.Clone(controllers), deploy.IsBroker))
+	dedicated := deployment.EachServer(slices.DeleteFunc(slices.Clone(controllers), deployment.IsBroker))
 	if kraft {
 		k.quorum(dedicated)
 	} else {
 		k.ensemble()
 	}
 	k.hosts()
-	k.sharedMachines(kraft, len(dedicated) == len(deploy.EachServer(controllers)))
+	k.sharedMachines(kraft, len(dedicated) == len(deployment.EachServer(controllers)))
 	r.noteLocalBrokers(brokers)
 	k.controllerSettings(controllers)
 	k.clusterMinISR(controllers)
@@ -95,13 +95,13 @@ func (r *clusterReader) kafka(name string, machines []*deploy.Machine) *Cluster 
 }
 
 // noteLocalBrokers warns of brokers whose files are meant for one machine.
-func (r *clusterReader) noteLocalBrokers(brokers []*deploy.Machine) {
-	local := slices.DeleteFunc(slices.Clone(brokers), func(m *deploy.Machine) bool {
+func (r *clusterReader) noteLocalBrokers(brokers []*deployment.Machine) {
+	local := slices.DeleteFunc(slices.Clone(brokers), func(m *deployment.Machine) bool {
 		addresses := append(m.Addresses(), m.Peers()...)
 		if l, ok := m.InterBroker(); ok {
 			addresses = []string{l.Host}
 		}
-		return !m.Loose || !slices.ContainsFunc(addresses, func(a string) bool { return a != "" && a != "0.0.0.0" && deploy.Loopback(a) })
+		return !m.Loose || !slices.ContainsFunc(addresses, func(a string) bool { return a != "" && a != "0.0.0.0" && deployment.Loopback(a) })
 	})
 	if len(local) > 1 {
 		r.Log.Warn(local[0].At, "", "the brokers run on localhost; each server is simulated on a host of its own")
@@ -112,14 +112,14 @@ func (r *clusterReader) noteLocalBrokers(brokers []*deploy.Machine) {
 type kafkaCluster struct {
 	r *clusterReader
 	*Cluster
-	brokers   []*deploy.Machine // one for each, in order of their ids
-	described []*deploy.Machine // those of them that the files describe
-	names     []string          // of their hosts
-	ids       []string          // of the brokers in the files, "" = not written
-	keepers   []*deploy.Machine
-	topics    []*deploy.Topic
+	brokers   []*deployment.Machine // one for each, in order of their ids
+	described []*deployment.Machine // those of them that the files describe
+	names     []string              // of their hosts
+	ids       []string              // of the brokers in the files, "" = not written
+	keepers   []*deployment.Machine
+	topics    []*deployment.Topic
 
-	coordinators []*deploy.Machine // the dedicated controllers or the ZooKeeper servers, one for each that is simulated
+	coordinators []*deployment.Machine // the dedicated controllers or the ZooKeeper servers, one for each that is simulated
 }
 
 // countBrokers finds out how many brokers there are: as many as are described, or as many as partitions name, or at least
@@ -128,7 +128,7 @@ func (k *kafkaCluster) countBrokers() {
 	k.sortBrokers()
 	at, from, why := source.Place{}, Origin(""), result.Text{}
 	if len(k.brokers) > 0 {
-		m := cmp.Or(slices.DeleteFunc(slices.Clone(k.brokers), func(m *deploy.Machine) bool { return m.CountFrom != "" })...)
+		m := cmp.Or(slices.DeleteFunc(slices.Clone(k.brokers), func(m *deployment.Machine) bool { return m.CountFrom != "" })...)
 		m = cmp.Or(m, k.brokers[0])
 		at, from, why = source.OrPlace(m.CountAt, m.At), m.CountFrom, m.CountWhy
 	}
@@ -152,16 +152,16 @@ func (k *kafkaCluster) countBrokers() {
 
 // sortBrokers puts the brokers in the order of their ids, and notes those.
 func (k *kafkaCluster) sortBrokers() {
-	slices.SortStableFunc(k.brokers, func(a, b *deploy.Machine) int {
-		x, errX := strconv.Atoi(deploy.BrokerID(a))
-		y, errY := strconv.Atoi(deploy.BrokerID(b))
+	slices.SortStableFunc(k.brokers, func(a, b *deployment.Machine) int {
+		x, errX := strconv.Atoi(deployment.BrokerID(a))
+		y, errY := strconv.Atoi(deployment.BrokerID(b))
 		if errX != nil || errY != nil {
 			return 0
 		}
 		return x - y
 	})
 	for _, m := range k.brokers {
-		k.ids = append(k.ids, deploy.BrokerID(m))
+		k.ids = append(k.ids, deployment.BrokerID(m))
 	}
 	k.described = k.brokers
 }
@@ -239,22 +239,22 @@ func (k *kafkaCluster) align() {
 	}
 	last := k.brokers[len(k.brokers)-1]
 	if last.Counted && last.Loose { // known by what was changed on it alone
-		last = &deploy.Machine{Model: "kafka", At: last.At}
+		last = &deployment.Machine{Model: "kafka", At: last.At}
 		for _, d := range k.r.Out.Dynamic {
 			if d.ID == "" {
 				last.Items = append(last.Items, d.Items...)
 			}
 		}
 	}
-	var out []*deploy.Machine
+	var out []*deployment.Machine
 	for i, id := range k.ids {
 		m := last
 		if i < len(k.brokers) {
 			m = k.brokers[i]
 		}
-		if at := slices.IndexFunc(k.brokers, func(b *deploy.Machine) bool { return id != "" && deploy.BrokerID(b) == id }); at >= 0 {
+		if at := slices.IndexFunc(k.brokers, func(b *deployment.Machine) bool { return id != "" && deployment.BrokerID(b) == id }); at >= 0 {
 			m = k.brokers[at]
-		} else if id != "" && deploy.BrokerID(m) != "" && len(k.brokers) > 0 && k.brokers[0].Counted && k.brokers[0].Loose {
+		} else if id != "" && deployment.BrokerID(m) != "" && len(k.brokers) > 0 && k.brokers[0].Counted && k.brokers[0].Loose {
 			m = last
 		}
 		out = append(out, m)
@@ -284,7 +284,7 @@ func (k *kafkaCluster) copies() (most int, setting result.Text) {
 			"transaction.state.log.replication.factor", "min.insync.replicas"} {
 			look(name, m.Items.Get(name))
 		}
-		if it := deploy.Voters(m.Items); it != nil && strings.Contains(m.Items.Get("process.roles"), "controller") && length(it) > most && length(it) <= 9 {
+		if it := deployment.Voters(m.Items); it != nil && strings.Contains(m.Items.Get("process.roles"), "controller") && length(it) > most && length(it) <= 9 {
 			most, setting = length(it), i18n.T("the number of controllers")
 		}
 	}
@@ -299,7 +299,7 @@ func (k *kafkaCluster) copies() (most int, setting result.Text) {
 func (k *kafkaCluster) coordination(kind string, settings ...string) {
 	why := i18n.T("assumed: no file sets it")
 	for _, name := range settings {
-		if it := deploy.Written(k.brokers).Find(name); it != nil && it.From != Assumed {
+		if it := deployment.Written(k.brokers).Find(name); it != nil && it.From != Assumed {
 			why = result.Text{}
 		}
 	}
@@ -311,11 +311,11 @@ func (k *kafkaCluster) coordination(kind string, settings ...string) {
 }
 
 // quorum counts the KRaft controllers: dedicated ones, and those that are brokers too.
-func (k *kafkaCluster) quorum(dedicated []*deploy.Machine) {
+func (k *kafkaCluster) quorum(dedicated []*deployment.Machine) {
 	k.coordination("kraft", "process.roles", "controller.quorum.voters", "controller.quorum.bootstrap.servers")
 	combined := k.combinedBrokers()
 	named, at := 0, Place{}
-	if it := deploy.Voters(deploy.Written(append(slices.Clone(dedicated), k.brokers...))); it != nil {
+	if it := deployment.Voters(deployment.Written(append(slices.Clone(dedicated), k.brokers...))); it != nil {
 		named, at = length(it), it.At
 		if source.Unset(it.Value) && named < len(dedicated)+len(combined) {
 			k.r.Deviates(*it, "the value depends on variables that the files do not set; all servers with the controller role are assumed to be voters")
@@ -326,7 +326,7 @@ func (k *kafkaCluster) quorum(dedicated []*deploy.Machine) {
 	if len(combined) > 3 && named == 0 && !k.brokers[0].Counted { // one file for all brokers
 		combined = combined[:3]
 	}
-	if it := deploy.Written(k.brokers).Find("controller.quorum.voters"); named == 0 && it != nil && it.Value != "" {
+	if it := deployment.Written(k.brokers).Find("controller.quorum.voters"); named == 0 && it != nil && it.Value != "" {
 		k.r.Log.Unread("kafka", it.At, cmp.Or(it.As, it.Name), "the value is not a list of ID@HOST:PORT, so the controllers cannot be determined from it")
 	}
 	n := min(max(named, len(dedicated)+len(combined)), 9)
@@ -349,7 +349,7 @@ func (k *kafkaCluster) combinedBrokers() []int {
 }
 
 // placeControllers adds the key for n controllers, and ties combined ones to their brokers.
-func (k *kafkaCluster) placeControllers(dedicated []*deploy.Machine, combined []int, at Place, n int) {
+func (k *kafkaCluster) placeControllers(dedicated []*deployment.Machine, combined []int, at Place, n int) {
 	switch usual := min(3, len(k.ids)); {
 	case n == usual && len(combined) == n && combined[n-1] == n-1:
 		k.key("controllers", "combined", at, result.Text{})
@@ -370,7 +370,7 @@ func (k *kafkaCluster) placeControllers(dedicated []*deploy.Machine, combined []
 		k.coordinators = dedicated[:n]
 	case n > 0:
 		k.key("controllers", n, at, result.Text{})
-	case deploy.Written(k.brokers).Has("controller.quorum.voters"):
+	case deployment.Written(k.brokers).Has("controller.quorum.voters"):
 		k.key("controllers", 3, Place{}, i18n.T("assumed"))
 	default:
 		k.key("controllers", 3, Place{}, i18n.T("assumed: no file sets it"))
@@ -379,14 +379,14 @@ func (k *kafkaCluster) placeControllers(dedicated []*deploy.Machine, combined []
 
 // sharedMachines groups the brokers and coordinators that have the same host or address.
 func (k *kafkaCluster) sharedMachines(kraft, dedicated bool) {
-	all := deploy.Written(k.brokers)
+	all := deployment.Written(k.brokers)
 	prefix, key, list := "zk", "zookeepers", all.Find("zookeeper.connect")
 	if kraft {
-		prefix, key, list = "controller", "controllers", deploy.Voters(all)
+		prefix, key, list = "controller", "controllers", deployment.Voters(all)
 	}
 	k.sharedHosts(slices.Concat(k.brokers, k.coordinators), slices.Concat(k.names[:len(k.brokers)], numbered(prefix, len(k.coordinators))))
 	var hosts []string
-	for _, l := range deploy.LinksOf(list) {
+	for _, l := range deployment.LinksOf(list) {
 		hosts = append(hosts, l.Host)
 	}
 	if (kraft && !dedicated) || k.Topological(key) != strconv.Itoa(len(hosts)) {
@@ -397,50 +397,50 @@ func (k *kafkaCluster) sharedMachines(kraft, dedicated bool) {
 
 // ensemble counts the ZooKeeper servers.
 func (k *kafkaCluster) ensemble() {
-	connect := deploy.Written(k.brokers).Find("zookeeper.connect")
+	connect := deployment.Written(k.brokers).Find("zookeeper.connect")
 	k.coordination("zookeeper", "zookeeper.connect")
-	switch keepers := deploy.EachServer(k.keepers); {
-	case deploy.AllStandalone(keepers):
-		why := i18n.Textf(deploy.NoEnsemble, len(keepers))
+	switch keepers := deployment.EachServer(k.keepers); {
+	case deployment.AllStandalone(keepers):
+		why := i18n.Textf(deployment.NoEnsemble, len(keepers))
 		k.keyFrom("zookeepers", 1, keepers[0].At, Assumed, why)
 	case group.ListedKeepers(keepers) > 0 && group.ListedKeepers(keepers) < len(keepers):
 		n, it := group.ListedKeepers(keepers),
-			cmp.Or(slices.DeleteFunc(slices.Clone(keepers), func(m *deploy.Machine) bool { return len(m.Links()) == 0 })...).Links()[0].Item
+			cmp.Or(slices.DeleteFunc(slices.Clone(keepers), func(m *deployment.Machine) bool { return len(m.Links()) == 0 })...).Links()[0].Item
 		why := i18n.Textf("the server list has only %d of the %d ZooKeeper servers, so the others are not in the ensemble", n, len(keepers))
 		k.keyFrom("zookeepers", n, it.At, FromFile, why)
 		k.r.Deviates(it, "%s", why)
 	case len(keepers) > 0:
 		k.countKeepers(connect, keepers)
 	case connect != nil && connect.Value != "" && !source.Unset(connect.Value):
-		servers := deploy.HostsOf(connect.Value)
-		if len(servers) == 1 && k.brokers[0].InKubernetes && !deploy.Ordinal.MatchString(servers[0]) {
+		servers := deployment.HostsOf(connect.Value)
+		if len(servers) == 1 && k.brokers[0].InKubernetes && !deployment.Ordinal.MatchString(servers[0]) {
 			k.keyFrom("zookeepers", 1, connect.At, Assumed, i18n.T("assumed: the address is that of a Service"))
 			k.r.Log.Unread("kafka", connect.At, cmp.Or(connect.As, connect.Name), "the ZooKeeper servers behind this address are not among the files, so one is assumed")
 			return
 		}
 		k.key("zookeepers", min(max(len(servers), 1), 9), connect.At, result.Text{})
-		if m := k.brokers[0]; len(servers) == 1 && deploy.Loopback(servers[0]) && m.Installed {
-			k.coordinators = []*deploy.Machine{{Host: m.Host}}
+		if m := k.brokers[0]; len(servers) == 1 && deployment.Loopback(servers[0]) && m.Installed {
+			k.coordinators = []*deployment.Machine{{Host: m.Host}}
 		}
 	case connect != nil && literalPort.MatchString(connect.Value):
-		k.keyFrom("zookeepers", min(len(deploy.HostsOf(connect.Value)), 9), connect.At, Assumed, i18n.T("assumed"))
+		k.keyFrom("zookeepers", min(len(deployment.HostsOf(connect.Value)), 9), connect.At, Assumed, i18n.T("assumed"))
 	default:
 		k.key("zookeepers", 3, Place{}, i18n.T("assumed: no file sets it"))
 	}
 }
 
 // countKeepers counts an ensemble of which the files deploy some or all servers.
-func (k *kafkaCluster) countKeepers(connect *source.Item, keepers []*deploy.Machine) {
+func (k *kafkaCluster) countKeepers(connect *source.Item, keepers []*deployment.Machine) {
 	n := len(keepers)
 	for _, m := range k.keepers {
 		n = max(n, len(m.Peers()))
 	}
 	if connect != nil && keepers[0].Loose { // one file can stand for all servers
-		n = max(n, len(deploy.LinksOf(connect)))
+		n = max(n, len(deployment.LinksOf(connect)))
 	}
 	n, keepers = max(1, n-len(k.observers())), k.votingKeepers()
 	if first := keepers[0]; len(k.keepers) > 1 && first.Network != nil &&
-		!slices.ContainsFunc(keepers, func(m *deploy.Machine) bool { return len(m.Links()) > 0 || m.Items.Has("server.") }) {
+		!slices.ContainsFunc(keepers, func(m *deployment.Machine) bool { return len(m.Links()) > 0 || m.Items.Has("server.") }) {
 		k.r.Log.Assume("kafka", first.At, first.Name, "no list of ZooKeeper servers was found; the %d replicas are assumed to form an ensemble", n)
 		k.keyFrom("zookeepers", min(n, 9), first.At, Assumed, i18n.T("assumed"))
 	} else {
@@ -456,7 +456,7 @@ var (
 // hosts sorts the settings of the brokers, those that all share and those of single ones.
 func (k *kafkaCluster) hosts() {
 	if len(k.brokers) > 0 {
-		k.r.settings(k.Cluster, k.brokers, k.names, func(_ *deploy.Machine, it source.Item) (source.Item, bool) {
+		k.r.settings(k.Cluster, k.brokers, k.names, func(_ *deployment.Machine, it source.Item) (source.Item, bool) {
 			if it.Name == "log.cleanup.policy" {
 				it.Value = strings.ReplaceAll(it.Value, " ", "")
 			}
@@ -524,7 +524,7 @@ func (k *kafkaCluster) shared() {
 	if len(k.Zones) == 0 {
 		k.racks(len(k.names))
 	}
-	if it := deploy.Written(k.brokers).Find("num.partitions"); it != nil {
+	if it := deployment.Written(k.brokers).Find("num.partitions"); it != nil {
 		if n, err := strconv.Atoi(strings.TrimSpace(it.Value)); err == nil && n > 1 {
 			k.Partitions = Value{Name: "partitionsPerTopic", Value: strconv.Itoa(min(n, maxPartitions)), At: it.At, Why: i18n.Raw("num.partitions")}
 			k.cutPartitions = n > maxPartitions
@@ -578,7 +578,7 @@ func (k *kafkaCluster) limitSession() {
 		sign := 1 - 2*i // of the difference that excludes the default
 		v := k.Setting(models.Broker, bound)
 		if n, err := strconv.Atoi(v.Value); err == nil && cmp.Compare(n, usual) == sign &&
-			!k.r.Out.Clients[deploy.Client{Model: "kafka", Section: models.ConsumerSection}].Has(name) {
+			!k.r.Out.Clients[deployment.Client{Model: "kafka", Section: models.ConsumerSection}].Has(name) {
 			k.r.Log.Warn(v.At, v.Key, "the brokers reject consumers with the default session.timeout.ms of %d, so %d is assumed for it", usual, n)
 			k.Settings[models.ConsumerSection] = []Value{{Name: name, Value: v.Value, At: v.At, From: Assumed, Why: i18n.T("assumed")}}
 		}
@@ -586,9 +586,9 @@ func (k *kafkaCluster) limitSession() {
 }
 
 // check runs the start-up checks of the cluster.
-func (k *kafkaCluster) check(machines, controllers []*deploy.Machine, kraft bool) {
-	subject := check.Kafka{Described: k.described, Brokers: k.brokers, Controllers: controllers, Keepers: k.keepers, KRaft: kraft}
-	subject.Servers = slices.DeleteFunc(slices.Clone(machines), func(m *deploy.Machine) bool { return m.Role == "zookeeper" })
+func (k *kafkaCluster) check(machines, controllers []*deployment.Machine, kraft bool) {
+	subject := startup.Kafka{Described: k.described, Brokers: k.brokers, Controllers: controllers, Keepers: k.keepers, KRaft: kraft}
+	subject.Servers = slices.DeleteFunc(slices.Clone(machines), func(m *deployment.Machine) bool { return m.Role == "zookeeper" })
 	subject.Ensemble, _ = strconv.Atoi(k.Topological("zookeepers"))
 	if k.Version.From != Assumed {
 		subject.Version = cmp.Or(k.real, k.full)
@@ -610,11 +610,11 @@ func (k *kafkaCluster) observers() map[string]bool {
 }
 
 // votingKeepers returns each ZooKeeper server that is no observer. If the files have only observers, these stand for the voters.
-func (k *kafkaCluster) votingKeepers() []*deploy.Machine {
+func (k *kafkaCluster) votingKeepers() []*deployment.Machine {
 	observers := k.observers()
-	voting := slices.DeleteFunc(slices.Clone(k.keepers), func(m *deploy.Machine) bool { return observers[m.Items.Get("myid")] })
+	voting := slices.DeleteFunc(slices.Clone(k.keepers), func(m *deployment.Machine) bool { return observers[m.Items.Get("myid")] })
 	if len(voting) == 0 {
 		voting = k.keepers
 	}
-	return deploy.EachServer(voting)
+	return deployment.EachServer(voting)
 }

@@ -16,7 +16,7 @@ import (
 // This file finds the settings that a KRaft cluster takes from its controllers.
 
 // controllerSettings notes the settings of the KRaft controllers.
-func (k *kafkaCluster) controllerSettings(controllers []*deploy.Machine) {
+func (k *kafkaCluster) controllerSettings(controllers []*deployment.Machine) {
 	if len(controllers) == 0 {
 		return
 	}
@@ -27,10 +27,10 @@ func (k *kafkaCluster) controllerSettings(controllers []*deploy.Machine) {
 	for _, name := range source.SortedKeys(found) {
 		k.Controllers = append(k.Controllers, found[name])
 	}
-	if slices.ContainsFunc(controllers, deploy.IsBroker) {
+	if slices.ContainsFunc(controllers, deployment.IsBroker) {
 		return
 	}
-	own, ofBrokers := deploy.Written(controllers), deploy.Written(k.brokers)
+	own, ofBrokers := deployment.Written(controllers), deployment.Written(k.brokers)
 	for _, it := range ofBrokers {
 		set := product.Tables()["kafka"].Find(models.Broker, it.Name)
 		if first := controllers[0]; set == nil || !controllerOnly.MatchString(it.Name) || own.Has(it.Name) || (!first.Contained && !first.Loose && !first.Installed) {
@@ -60,13 +60,13 @@ func (c *Cluster) usesELR() bool {
 
 // clusterMinISR gives all servers the min.insync.replicas of the cluster. With eligible leader replicas, the first active
 // controller stores its own value as the cluster's, which overrides the brokers' files (ActivationRecordsGenerator).
-func (k *kafkaCluster) clusterMinISR(controllers []*deploy.Machine) {
+func (k *kafkaCluster) clusterMinISR(controllers []*deployment.Machine) {
 	if !k.usesELR() || len(k.brokers) == 0 {
 		return
 	}
 	named := func(v Value) bool { return v.Name == minISR }
 	v, first := k.Setting(models.Broker, minISR), k.brokers[0]
-	altered := slices.ContainsFunc(k.r.Out.Dynamic, func(d deploy.Dynamic) bool { return d.ID == "" && d.Items.Has(minISR) })
+	altered := slices.ContainsFunc(k.r.Out.Dynamic, func(d deployment.Dynamic) bool { return d.ID == "" && d.Items.Has(minISR) })
 	managed := len(controllers) == 0 && !first.Contained && !first.Loose && !first.Installed
 	switch {
 	case altered || managed:

@@ -16,14 +16,14 @@ func (k *kafkaCluster) checkOffsetsTopic() {
 	if len(k.brokers) == 0 || models.CompareVersions(k.full, "0.11") < 0 {
 		return
 	}
-	it := deploy.Written(k.brokers).Find(name)
+	it := deployment.Written(k.brokers).Find(name)
 	if k.Setting(models.Topology, "brokers").From == Assumed {
 		if it == nil && len(k.ids) < 3 && k.brokers[0].Loose && k.brokers[0].Style == product.PropertiesStyle {
 			k.r.Log.Warn(k.brokers[0].At, name, "the default is 3, so consumer groups work only if there are at least three brokers; set their number with --nodes")
 		}
 		return
 	}
-	if n, _ := strconv.Atoi(deploy.Written(k.brokers).Get(name)); n > len(k.ids) {
+	if n, _ := strconv.Atoi(deployment.Written(k.brokers).Get(name)); n > len(k.ids) {
 		k.r.Log.Warn(it.At, cmp.Or(it.As, name), "the value exceeds the number of brokers in the files, so consumer groups do not work")
 	} else if it == nil && len(k.ids) < 3 && (k.brokers[0].Complete || k.brokers[0].Installed ||
 		(!k.brokers[0].Contained && !k.brokers[0].Loose && !k.r.HasUnread("kafka"))) {

@@ -16,7 +16,7 @@ func TestStartupAgreesWithKafka(t *testing.T) {
 	const topic = "Topic: t\tPartitionCount: 1\tReplicationFactor: 1\tConfigs:\n" // with it, a lone controller is read too
 	data, err := os.ReadFile("testdata/kafka-validation.txt")
 	require.NoError(t, err)
-	rows := strings.Split(strings.TrimSpace(discover.CommentLine.ReplaceAllString(string(data), "")), "\n")
+	rows := strings.Split(strings.TrimSpace(nearby.CommentLine.ReplaceAllString(string(data), "")), "\n")
 	head := strings.Split(rows[0], " | ")
 	for _, row := range rows[1:] {
 		cells, settings, file := strings.Split(row, " | "), map[string]string{}, ""

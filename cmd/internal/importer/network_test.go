@@ -11,7 +11,7 @@ import (
 )
 
 func TestAddressOfThreeParts(t *testing.T) {
-	links := deploy.LinksOf(&source.Item{Value: "1@10.7.21:9093,2@10.7.1.22:9093"})
+	links := deployment.LinksOf(&source.Item{Value: "1@10.7.21:9093,2@10.7.1.22:9093"})
 	require.Equal(t, "10.7.0.21", links[0].Host)
 	require.Equal(t, "10.7.1.22", links[1].Host)
 }

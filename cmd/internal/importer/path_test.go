@@ -75,7 +75,7 @@ var suggestedSet = regexp.MustCompile(`--set (?:'([^']+)'|([^ )]+))`)
 // unless the fixture has something that matters and cannot run.
 func TestVerifyTakesWhatImportWrites(t *testing.T) {
 	cannotRun := map[string]string{"acting-master-role": "mode: acting-master", "rabbitmq-files": "x-dead-letter-exchange"}
-	opt := verify.Options{Cache: dist.Cache(t.TempDir())}
+	opt := verify.Options{Cache: install.Cache(t.TempDir())}
 	for _, f := range fixtures(t) {
 		t.Run(f.name, func(t *testing.T) {
 			load := f.scenario(t)

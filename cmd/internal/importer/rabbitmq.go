@@ -26,8 +26,8 @@ const usualMemory = 8 << 30
 type rabbitCluster struct {
 	r *clusterReader
 	*Cluster
-	nodes  []*deploy.Machine // one for each
-	names  []string          // of nodes in the files, in order: rabbit@rmq0
+	nodes  []*deployment.Machine // one for each
+	names  []string              // of nodes in the files, in order: rabbit@rmq0
 	all    source.Items
 	memory int64
 
@@ -36,7 +36,7 @@ type rabbitCluster struct {
 }
 
 // rabbitmq makes an entry of the machines of a cluster, and of the definitions.
-func (r *clusterReader) rabbitmq(machines []*deploy.Machine) *Cluster {
+func (r *clusterReader) rabbitmq(machines []*deployment.Machine) *Cluster {
 	c := &Cluster{Model: "rabbitmq", style: product.ConfStyle}
 	k := &rabbitCluster{r: r, Cluster: c, nodes: r.groups.Each(machines)}
 	if len(machines) > 0 {
@@ -45,7 +45,7 @@ func (r *clusterReader) rabbitmq(machines []*deploy.Machine) *Cluster {
 			c.style = product.ErlangStyle
 		}
 	}
-	k.all = deploy.Written(machines)
+	k.all = deployment.Written(machines)
 	machines = r.withExportedVersion(machines, c)
 	r.version(c, machines, k.all, func(l *models.VersionLine) bool {
 		return k.fits(l) || r.Options.Version != "" || (len(machines) > 0 && machines[0].Version.Number != "" && machines[0].Version.From != Assumed)
@@ -88,8 +88,8 @@ func (r *clusterReader) rabbitmq(machines []*deploy.Machine) *Cluster {
 }
 
 // withExportedVersion lets the version that exported the definitions count if no server has one.
-func (r *clusterReader) withExportedVersion(machines []*deploy.Machine, c *Cluster) []*deploy.Machine {
-	if exported := r.Out.Definitions.Version; exported.Number != "" && !slices.ContainsFunc(machines, func(m *deploy.Machine) bool {
+func (r *clusterReader) withExportedVersion(machines []*deployment.Machine, c *Cluster) []*deployment.Machine {
+	if exported := r.Out.Definitions.Version; exported.Number != "" && !slices.ContainsFunc(machines, func(m *deployment.Machine) bool {
 		return m.Version.Number != "" || m.Version.Latest
 	}) {
 		exported.Why = i18n.T("the version that exported the definitions")
@@ -99,7 +99,7 @@ func (r *clusterReader) withExportedVersion(machines []*deploy.Machine, c *Clust
 		if len(machines) > 0 && source.Unset(machines[0].Version.Written) {
 			r.Log.Warn(machines[0].Version.At, "image", "the version is unknown, so %s %s is assumed; use --version to change it", c.Model, exported.Number)
 		}
-		machines = append([]*deploy.Machine{{Role: "broker", Version: exported}}, machines...)
+		machines = append([]*deployment.Machine{{Role: "broker", Version: exported}}, machines...)
 	}
 	return machines
 }
@@ -122,7 +122,7 @@ var (
 // checkDefinitions warns if a node loads definitions that are not among the files.
 func (k *rabbitCluster) checkDefinitions() {
 	for _, m := range k.nodes {
-		lacksFile := slices.ContainsFunc(k.r.Out.Missing, func(f deploy.Missing) bool { return f.Machine == m })
+		lacksFile := slices.ContainsFunc(k.r.Out.Missing, func(f deployment.Missing) bool { return f.Machine == m })
 		for _, it := range m.Items {
 			if product.LoadsDefinitions.MatchString(it.Name) && len(k.r.Out.Defined) == 0 && k.r.Out.Definitions.Empty() &&
 				!lacksFile && (m.Loose || m.Contained || m.Installed) {
@@ -156,7 +156,7 @@ func (k *rabbitCluster) checkEarlyQueues() {
 	for _, q := range k.r.Out.Definitions.Queues {
 		switch kind := cmp.Or(q.Kind, k.r.Out.Definitions.DefaultTypes[q.Vhost], native.QueueType(k.all.Get("default_queue_type"))); {
 		case kind != "quorum" || (!k.r.Out.Defined[Place{File: q.At.File, Line: 1, Col: 1}] && !strings.HasSuffix(q.At.File, ".json")):
-		case commanded && !slices.ContainsFunc(k.all, deploy.DiscoversPeers):
+		case commanded && !slices.ContainsFunc(k.all, deployment.DiscoversPeers):
 			why := i18n.T("the first node declares the quorum queues before the others join, so they have one member until rabbitmq-queues grow adds more")
 			k.r.Log.Warn(loader.At, key, "%s", why)
 			q.Items = append(q.Items.Without(product.GroupSize), source.Item{Name: product.GroupSize, Value: "1", At: loader.At, Why: why})
@@ -179,7 +179,7 @@ func (k *rabbitCluster) fits(l *models.VersionLine) bool {
 	return models.CompareVersions(l.Last, "4.3") < 0 || !slices.ContainsFunc(k.r.Out.Definitions.Queues, isTransient)
 }
 
-func isTransient(q *deploy.Queue) bool { return !q.Durable }
+func isTransient(q *deployment.Queue) bool { return !q.Durable }
 
 // countNodes finds out how many nodes there are: as many as are described, or as the files name as peers.
 func (k *rabbitCluster) countNodes() {
@@ -234,7 +234,7 @@ func (k *rabbitCluster) readNodeList() {
 				}
 			case !slices.Contains(k.names, it.Value):
 				k.names = append(k.names, it.Value)
-				if deploy.DottedName.MatchString(it.Value) {
+				if deployment.DottedName.MatchString(it.Value) {
 					k.r.Log.Assume("rabbitmq", it.At, it.Name,
 						"a node's name has the form NAME@HOST, so peer discovery probably does not find this one; it is simulated as a member")
 				}
@@ -263,13 +263,13 @@ func (k *rabbitCluster) isDeployed() bool {
 }
 
 // joinOutside returns what makes the only node in the files join another one, or nil.
-func (k *rabbitCluster) joinOutside(m *deploy.Machine) *source.Item {
+func (k *rabbitCluster) joinOutside(m *deployment.Machine) *source.Item {
 	for _, l := range slices.Concat(m.Node.Targets, k.r.Out.RemoteJoins) {
 		outside := m.Contained && m.Host != "" // a container on one host of an inventory
 		if m.Network != nil {
-			outside = !m.Network.Project.Resolves(deploy.ShortHost(l.Host))
+			outside = !m.Network.Project.Resolves(deployment.ShortHost(l.Host))
 		}
-		if outside && !m.InKubernetes && !deploy.Loopback(l.Host) && !source.Unset(l.Host) && !deploy.AnswersTo(m.Hosts, deploy.ShortHost(l.Host)) &&
+		if outside && !m.InKubernetes && !deployment.Loopback(l.Host) && !source.Unset(l.Host) && !deployment.AnswersTo(m.Hosts, deployment.ShortHost(l.Host)) &&
 			!strings.HasSuffix(m.Node.Name, "@"+l.Host) {
 			return &l.Item
 		}
@@ -302,7 +302,7 @@ func (k *rabbitCluster) clustered() string {
 }
 
 // use turns a setting of rabbitmq.conf into what a scenario has in its place.
-func (k *rabbitCluster) use(m *deploy.Machine, it source.Item) (source.Item, bool) {
+func (k *rabbitCluster) use(m *deployment.Machine, it source.Item) (source.Item, bool) {
 	if it.Name == "cluster_formation.node_cleanup.only_log_warning" && it.Value == "false" {
 		k.r.Log.Assume("rabbitmq", it.At, it.Name, "this setting can change the result, and it is not simulated")
 	}
@@ -388,7 +388,7 @@ func aboveOne(text string) bool {
 func (k *rabbitCluster) checkDiskLimit() {
 	v := k.Setting(models.Broker, "disk_free_limit")
 	limit, _ := strconv.ParseInt(v.Value, 10, 64)
-	if i := slices.IndexFunc(k.nodes, func(m *deploy.Machine) bool { return m.Space > 0 && m.Space <= limit }); i >= 0 {
+	if i := slices.IndexFunc(k.nodes, func(m *deployment.Machine) bool { return m.Space > 0 && m.Space <= limit }); i >= 0 {
 		if v.At == k.relativeLimit && k.nodes[i].Memory == 0 && k.Memory.Value == "" {
 			k.r.Log.Assume("rabbitmq", v.At, "disk_free_limit",
 				"the limit is relative to the memory, which no file sets; if it exceeds the volume of %s, a disk alarm blocks all publishers",
@@ -484,7 +484,7 @@ func (k *rabbitCluster) queues() {
 		return
 	}
 	for _, p := range b.Policies {
-		if p.Items.Has("ha-mode") && !slices.ContainsFunc(b.Queues, func(q *deploy.Queue) bool { return p.Selects(q, "classic") }) {
+		if p.Items.Has("ha-mode") && !slices.ContainsFunc(b.Queues, func(q *deployment.Queue) bool { return p.Selects(q, "classic") }) {
 			k.r.Log.Warn(p.At, p.Name, "the policy matches no declared classic queue, so it mirrors none of the declared queues")
 		}
 	}
@@ -492,10 +492,10 @@ func (k *rabbitCluster) queues() {
 		k.Declared = append(k.Declared, k.stream(q, cmp.Or(q.Kind, b.DefaultTypes[q.Vhost], usual)))
 	}
 	dead := k.deadQueues()
-	k.setExamples(examplesOf(slices.DeleteFunc(slices.Clone(k.Declared), func(s Stream) bool { return dead[s.Names[0]] && !deploy.UnresolvedName(s.Names[0]) })))
+	k.setExamples(examplesOf(slices.DeleteFunc(slices.Clone(k.Declared), func(s Stream) bool { return dead[s.Names[0]] && !deployment.UnresolvedName(s.Names[0]) })))
 	if !slices.ContainsFunc(k.Declared, func(s Stream) bool { return !s.Temporary() }) {
 		vhost := b.Queues[0].Vhost
-		k.Undeclared = k.stream(&deploy.Queue{Name: anyQueueName, Vhost: vhost, Durable: true}, cmp.Or(b.DefaultTypes[vhost], usual))
+		k.Undeclared = k.stream(&deployment.Queue{Name: anyQueueName, Vhost: vhost, Durable: true}, cmp.Or(b.DefaultTypes[vhost], usual))
 		if valueOf(k.Undeclared.Settings, "x-queue-type") == "classic" {
 			k.Undeclared.Settings = nil // the built-in default, which must not be attributed to a file
 		}
@@ -510,7 +510,7 @@ func (k *rabbitCluster) checkPolicyKeys(usual string) {
 	for _, p := range slices.Concat(b.Policies, b.Operator) {
 		p.Version = k.full
 		for _, kind := range []string{"classic", "quorum", "stream"} {
-			selected := func(q *deploy.Queue) bool {
+			selected := func(q *deployment.Queue) bool {
 				return cmp.Or(q.Kind, b.DefaultTypes[q.Vhost], usual) == kind && p.Selects(q, kind)
 			}
 			if slices.ContainsFunc(b.Queues, selected) {
@@ -520,7 +520,7 @@ func (k *rabbitCluster) checkPolicyKeys(usual string) {
 	}
 }
 
-func (k *rabbitCluster) warnIfIgnored(p *deploy.Policy, kind string) {
+func (k *rabbitCluster) warnIfIgnored(p *deployment.Policy, kind string) {
 	if keys := p.FindUnsupported(kind); len(keys) > 0 && len(keys) < len(p.Items) {
 		k.r.Log.Warn(p.At, p.Name, "%s", profile.DescribeIgnored(kind, keys[0]))
 	}
@@ -535,7 +535,7 @@ func (s *Stream) Temporary() bool {
 }
 
 // stream is a queue with its settings and those of its policies.
-func (k *rabbitCluster) stream(q *deploy.Queue, kind string) Stream {
+func (k *rabbitCluster) stream(q *deployment.Queue, kind string) Stream {
 	s := Stream{Name: source.PlainName(q.Name), Partitions: 1, Section: models.Queue, Names: []string{q.Name}, At: q.At, Managed: q.Managed, Vhost: q.Vhost,
 		Settings: k.typed(kind, q.At, result.Text{})}
 	if q.Items.Has(product.GroupSize) {
@@ -619,8 +619,8 @@ func (k *rabbitCluster) unnamed(kind string) {
 	if kind == "stream" {
 		k.Settings[models.ConsumerSection] = []Value{{Name: "prefetch", Value: "100", Why: i18n.T("assumed; streams need one")}}
 	}
-	any := &deploy.Queue{Name: anyQueueName}
-	if p := deploy.PolicyFor(k.r.Out.Definitions.Policies, any, kind); p != nil {
+	any := &deployment.Queue{Name: anyQueueName}
+	if p := deployment.PolicyFor(k.r.Out.Definitions.Policies, any, kind); p != nil {
 		any.Vhost = cmp.Or(p.Vhost, "/")
 	}
 	list, _ := k.r.Out.Definitions.PolicyItems(any, kind)
@@ -646,7 +646,7 @@ func (k *rabbitCluster) unnamed(kind string) {
 		s := Stream{Name: cmp.Or(source.PlainName(p.Name), "policy-"+strconv.Itoa(len(k.Declared)+1)), Partitions: 1, Section: models.Queue, At: p.At,
 			Settings: k.typed(its, p.At, result.Text{}), Policy: k.section(models.Policy, p.Items, its),
 			Why: i18n.Textf("a queue to which the policy %s applies", p.Name)}
-		if deploy.UnresolvedName(p.Name) {
+		if deployment.UnresolvedName(p.Name) {
 			s.Name, s.Why = "policy-"+strconv.Itoa(len(k.Declared)+1), i18n.Textf("a queue to which the policy %s applies", source.Starred(source.Revealed(p.Name)))
 		}
 		if elsewhere { // the name of a policy is unique only in its virtual host
@@ -664,7 +664,7 @@ func (k *rabbitCluster) unnamed(kind string) {
 }
 
 // deadTargets are the queues that get the dead letters of a queue with these settings, each with the binding that leads there.
-func (k *rabbitCluster) deadTargets(name string, settings []Value) (exchange string, targets []deploy.Binding) {
+func (k *rabbitCluster) deadTargets(name string, settings []Value) (exchange string, targets []deployment.Binding) {
 	value := func(suffix string) (string, bool) {
 		i := slices.IndexFunc(settings, func(v Value) bool { return strings.HasSuffix(v.Name, suffix) })
 		if i < 0 {
@@ -681,7 +681,7 @@ func (k *rabbitCluster) deadTargets(name string, settings []Value) (exchange str
 		routing = name
 	}
 	if exchange == "" {
-		return "", []deploy.Binding{{Queue: routing}}
+		return "", []deployment.Binding{{Queue: routing}}
 	}
 	kind := k.r.Out.Definitions.Exchanges[exchange]
 	for _, b := range k.r.Out.Definitions.Bindings {
@@ -719,10 +719,10 @@ func (k *rabbitCluster) deadQueues() map[string]bool {
 			}
 		}
 	}
-	for _, starts := range []func(*deploy.Queue) bool{
-		func(q *deploy.Queue) bool { return !out[q.Name] && !expires[q.Name] },
-		func(q *deploy.Queue) bool { return len(next[q.Name]) > 0 && !expires[q.Name] },
-		func(q *deploy.Queue) bool { return !out[q.Name] || len(next[q.Name]) > 0 },
+	for _, starts := range []func(*deployment.Queue) bool{
+		func(q *deployment.Queue) bool { return !out[q.Name] && !expires[q.Name] },
+		func(q *deployment.Queue) bool { return len(next[q.Name]) > 0 && !expires[q.Name] },
+		func(q *deployment.Queue) bool { return !out[q.Name] || len(next[q.Name]) > 0 },
 	} {
 		for _, q := range k.r.Out.Definitions.Queues {
 			if !reached[q.Name] && starts(q) {

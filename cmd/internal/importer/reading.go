@@ -90,16 +90,16 @@ const (
 )
 
 // unplaced returns Server.Unplaced for one of the machines of a cluster.
-func unplaced(m *deploy.Machine, machines []*deploy.Machine) Unit {
+func unplaced(m *deployment.Machine, machines []*deployment.Machine) Unit {
 	onlyItsContainer := m.Host == m.Name && (m.Contained || m.Network != nil) // an image with several servers
 	switch {
-	case m.Host != "" && !onlyItsContainer, slices.ContainsFunc(machines, func(m *deploy.Machine) bool { return m.Placement.Managed }):
+	case m.Host != "" && !onlyItsContainer, slices.ContainsFunc(machines, func(m *deployment.Machine) bool { return m.Placement.Managed }):
 		return ""
 	case m.InKubernetes, m.Wired() && !onlyItsContainer:
 		return Pod
 	case m.Contained || onlyItsContainer:
 		return Container
-	case m.Role != "broker", slices.ContainsFunc(m.Addresses(), func(a string) bool { return !deploy.Loopback(a) && !source.Unset(a) }):
+	case m.Role != "broker", slices.ContainsFunc(m.Addresses(), func(a string) bool { return !deployment.Loopback(a) && !source.Unset(a) }):
 		return "" // the brokers' files have the addresses
 	}
 	return Process
@@ -182,7 +182,7 @@ func (c *Cluster) fillOrigins() {
 }
 
 // serversOf lists the machines of a cluster for its Reading.
-func serversOf(machines []*deploy.Machine) []Server {
+func serversOf(machines []*deployment.Machine) []Server {
 	var out []Server
 	for _, m := range machines {
 		roles := []string{m.Role}
@@ -191,7 +191,7 @@ func serversOf(machines []*deploy.Machine) []Server {
 		}
 		s := Server{Name: cmp.Or(source.Starred(m.Name), distinctName(m, machines)), Roles: roles,
 			Count: max(m.Count, 1), Image: source.Short(m.Version.Image), At: m.At,
-			UnknownImage: m.UnreadImage, Ephemeral: m.Disk == deploy.DiskLost && m.Role != "namesrv", Unplaced: unplaced(m, machines)}
+			UnknownImage: m.UnreadImage, Ephemeral: m.Disk == deployment.DiskLost && m.Role != "namesrv", Unplaced: unplaced(m, machines)}
 		if n := len(out) - 1; n >= 0 && out[n].Name == s.Name && out[n].At == s.At && slices.Equal(out[n].Roles, roles) {
 			out[n].Count += s.Count
 		} else {
@@ -202,7 +202,7 @@ func serversOf(machines []*deploy.Machine) []Server {
 }
 
 // distinctName returns the shortest end of the path of a server's file that no other server's file has.
-func distinctName(m *deploy.Machine, machines []*deploy.Machine) string {
+func distinctName(m *deployment.Machine, machines []*deployment.Machine) string {
 	parts, n := strings.Split(filepath.ToSlash(m.At.File), "/"), 1
 	for _, other := range machines {
 		if other.At.File != m.At.File {

@@ -13,10 +13,10 @@ import (
 
 // origin is the deployment from which a cluster was read. It is zero for the cluster of a scenario.
 type origin struct {
-	checks   *check.Runner
+	checks   *startup.Runner
 	ignore   []string // see Options.Ignore
 	cluster  string   // its name in the deployment
-	machines []*deploy.Machine
+	machines []*deployment.Machine
 	asRead   *Cluster
 }
 
@@ -28,7 +28,7 @@ func (c *Cluster) Recheck() []Fact {
 	if was == nil {
 		return nil
 	}
-	change := check.Change{Servers: c.origin.machines, Settings: c.changedSettings(was)}
+	change := startup.Change{Servers: c.origin.machines, Settings: c.changedSettings(was)}
 	if c.Version.Value != was.Version.Value {
 		change.Version = c.Version.Value
 	}
@@ -48,13 +48,13 @@ func (c *Cluster) Recheck() []Fact {
 // ModeSettings returns what the brokers of RocketMQ must set to run in a mode: the setting that selects it, and those
 // that it needs and some broker lacks, with placeholders as their values. It returns nil for any other word.
 func (c *Cluster) ModeSettings(mode string) []Value {
-	key := deploy.RocketModeKeys[mode]
+	key := deployment.RocketModeKeys[mode]
 	if key == "" {
 		return nil
 	}
 	values := []Value{{Name: key, Value: "true"}}
-	for _, it := range deploy.RocketModeLacks(mode, nil) {
-		lacks := func(m *deploy.Machine) bool { return m.Role == "broker" && m.Items.Get(it.Name) == "" }
+	for _, it := range deployment.RocketModeLacks(mode, nil) {
+		lacks := func(m *deployment.Machine) bool { return m.Role == "broker" && m.Items.Get(it.Name) == "" }
 		if c.origin.asRead == nil || slices.ContainsFunc(c.origin.machines, lacks) {
 			values = append(values, Value{Name: it.Name, Value: it.Value})
 		}

@@ -19,9 +19,9 @@ import (
 )
 
 // rocketmq makes an entry of the machines of a cluster.
-func (r *clusterReader) rocketmq(machines []*deploy.Machine) *Cluster {
-	var brokers, namesrvs, controllers []*deploy.Machine
-	number := r.nearby.VersionOf(machines, deploy.Written(machines)).Number
+func (r *clusterReader) rocketmq(machines []*deployment.Machine) *Cluster {
+	var brokers, namesrvs, controllers []*deployment.Machine
+	number := r.nearby.VersionOf(machines, deployment.Written(machines)).Number
 	for _, m := range machines {
 		if !m.Wired() {
 			r.native.ParseAsRocketMQ(m, cmp.Or(r.Options.Version, m.Version.Number, number))
@@ -40,8 +40,8 @@ func (r *clusterReader) rocketmq(machines []*deploy.Machine) *Cluster {
 		return nil
 	}
 	c := &Cluster{Model: "rocketmq", style: brokers[0].Style}
-	all := deploy.Written(brokers)
-	mode := deploy.RocketMode(all)
+	all := deployment.Written(brokers)
+	mode := deployment.RocketMode(all)
 	r.version(c, machines, all, func(l *models.VersionLine) bool {
 		switch mode {
 		case "dledger":
@@ -53,10 +53,10 @@ func (r *clusterReader) rocketmq(machines []*deploy.Machine) *Cluster {
 	})
 	groups := r.groups.RocketGroups(r.groups.Each(brokers), mode)
 	c.key("mode", mode, modeAt(all, mode), result.Text{})
-	r.rocketSize(c, groups, len(deploy.EachServer(brokers)), mode)
+	r.rocketSize(c, groups, len(deployment.EachServer(brokers)), mode)
 	r.rocketCoordinators(c, groups, all, namesrvs, controllers, mode)
 	var hosts []string
-	var members []*deploy.Machine
+	var members []*deployment.Machine
 	slaves, _ := strconv.Atoi(c.Topological("slaves"))
 	for i, g := range groups {
 		for id := range slaves + 1 {
@@ -64,14 +64,16 @@ func (r *clusterReader) rocketmq(machines []*deploy.Machine) *Cluster {
 			hosts = append(hosts, fmt.Sprintf("broker-%c-%d", 'a'+rune(i), id))
 		}
 	}
-	r.settings(c, members, hosts, func(_ *deploy.Machine, it source.Item) (source.Item, bool) { return r.useRocketSetting(c, mode, it) })
+	r.settings(c, members, hosts, func(_ *deployment.Machine, it source.Item) (source.Item, bool) {
+		return r.useRocketSetting(c, mode, it)
+	})
 	c.master()
 	r.coordinatorSettings(c, slices.Concat(namesrvs, controllers), rocketCoordinatorSetting)
-	brokers = slices.DeleteFunc(brokers, func(m *deploy.Machine) bool { // those that were left out
+	brokers = slices.DeleteFunc(brokers, func(m *deployment.Machine) bool { // those that were left out
 		return !slices.ContainsFunc(groups, func(g *group.RocketGroup) bool { return slices.Contains(g.Members, m) })
 	})
 	simulated, _ := strconv.Atoi(c.Topological("nameservers"))
-	r.Work.Check(check.RocketMQ{Brokers: brokers, NameServers: namesrvs, Controllers: controllers, Mode: mode,
+	r.Work.Check(startup.RocketMQ{Brokers: brokers, NameServers: namesrvs, Controllers: controllers, Mode: mode,
 		Simulated: simulated, Version: cmp.Or(c.real, c.full), VersionAssumed: c.Version.From == Assumed})
 	c.spread(members, func(host int) int { return host % (slaves + 1) })
 	onHosts := slices.Clone(members)
@@ -94,7 +96,7 @@ var rocketCoordinatorSetting = source.AnyOf(`electMasterMaxRetryCount enableElec
 	supportActingMaster notifyMinBrokerIdChanged`)
 
 func modeAt(all source.Items, mode string) Place {
-	name := deploy.RocketModeKeys[mode]
+	name := deployment.RocketModeKeys[mode]
 	if it := all.Find(name); it != nil {
 		return it.At
 	}
@@ -112,11 +114,11 @@ func (r *clusterReader) rocketSize(c *Cluster, groups []*group.RocketGroup, brok
 		return max(len(g.Members), g.Peers) - 1
 	}
 	least, most := 9, 0
-	if mode == "dledger" && !slices.ContainsFunc(groups, func(g *group.RocketGroup) bool { return deploy.RocketMode(deploy.Written(g.Members)) == mode }) {
+	if mode == "dledger" && !slices.ContainsFunc(groups, func(g *group.RocketGroup) bool { return deployment.RocketMode(deployment.Written(g.Members)) == mode }) {
 		least = 0
 	}
 	for _, g := range groups {
-		if mode != "dledger" || deploy.RocketMode(deploy.Written(g.Members)) == mode { // a smaller DLedger group would lose its majority
+		if mode != "dledger" || deployment.RocketMode(deployment.Written(g.Members)) == mode { // a smaller DLedger group would lose its majority
 			least, most = min(least, slaves(g)), max(most, slaves(g))
 		}
 	}
@@ -152,7 +154,7 @@ func (r *clusterReader) originOfGroups(groups []*group.RocketGroup, brokers int)
 	if slices.ContainsFunc(groups, func(g *group.RocketGroup) bool { return strings.Contains(g.Name, source.UnknownValue) }) && r.Options.Nodes == 0 {
 		from, why = Assumed, i18n.T("assumed: the files do not determine brokerName; pass the brokers' files as they are deployed")
 	}
-	if slices.ContainsFunc(r.Out.Missing, func(f deploy.Missing) bool {
+	if slices.ContainsFunc(r.Out.Missing, func(f deployment.Missing) bool {
 		return f.Machine.Model == "rocketmq" && !f.Machine.Items.Has("brokerName")
 	}) {
 		from, why = Assumed, i18n.T("assumed: a broker whose file was not found counts as a master")
@@ -171,41 +173,41 @@ func (r *clusterReader) isLoneFile(groups []*group.RocketGroup, mode string, lea
 }
 
 // rocketCoordinators counts name servers and controllers, and finds those that share a machine with a broker.
-func (r *clusterReader) rocketCoordinators(c *Cluster, groups []*group.RocketGroup, all source.Items, namesrvs, controllers []*deploy.Machine, mode string) {
+func (r *clusterReader) rocketCoordinators(c *Cluster, groups []*group.RocketGroup, all source.Items, namesrvs, controllers []*deployment.Machine, mode string) {
 	addresses := all.Find("namesrvAddr")
 	for _, g := range groups {
 		for _, m := range g.Members {
-			if own := m.Items.Find("namesrvAddr"); len(deploy.LinksOf(own)) > len(deploy.LinksOf(addresses)) {
+			if own := m.Items.Find("namesrvAddr"); len(deployment.LinksOf(own)) > len(deployment.LinksOf(addresses)) {
 				addresses = own
 			}
 		}
 	}
 	registered, list := r.groups.MastersNameServers(groups)
-	reached := slices.DeleteFunc(slices.Clone(namesrvs), func(m *deploy.Machine) bool { return group.WrongPort(m, addresses) })
+	reached := slices.DeleteFunc(slices.Clone(namesrvs), func(m *deployment.Machine) bool { return group.WrongPort(m, addresses) })
 	switch {
 	case len(reached) > 0 && len(reached) < len(namesrvs):
-		c.key("nameservers", min(len(deploy.EachServer(reached)), 9), addresses.At, i18n.T("those that the brokers can reach"))
-	case registered > 0 && registered < max(len(namesrvs), len(deploy.LinksOf(addresses))):
+		c.key("nameservers", min(len(deployment.EachServer(reached)), 9), addresses.At, i18n.T("those that the brokers can reach"))
+	case registered > 0 && registered < max(len(namesrvs), len(deployment.LinksOf(addresses))):
 		addresses = list
 		c.key("nameservers", min(registered, 9), list.At, i18n.T("those that the masters register with"))
 		r.Log.Warn(list.At, cmp.Or(list.As, list.Name), "the masters do not list all NameServers; the others have no route to them and were left out")
 	case len(namesrvs) > 0:
-		n := len(deploy.EachServer(namesrvs))
+		n := len(deployment.EachServer(namesrvs))
 		if namesrvs[0].Items.Has("controllerDLegerPeers") && n == 1 { // one file of several
 			n = len(strings.Split(strings.Trim(namesrvs[0].Items.Get("controllerDLegerPeers"), ";"), ";"))
 		}
-		if listed := slices.DeleteFunc(deploy.HostsOf(group.WithoutRepeats(cmp.Or(addresses, &source.Item{}).Value)), deploy.Loopback); len(listed) > n &&
+		if listed := slices.DeleteFunc(deployment.HostsOf(group.WithoutRepeats(cmp.Or(addresses, &source.Item{}).Value)), deployment.Loopback); len(listed) > n &&
 			!source.Unset(addresses.Value) {
 			c.key("nameservers", min(len(listed), 9), addresses.At, i18n.Textf("the files deploy %d of them", n))
 		} else {
 			c.countKey("nameservers", min(n, 9), namesrvs)
 		}
 	case addresses != nil && !source.Unset(addresses.Value):
-		c.key("nameservers", min(max(len(deploy.HostsOf(addresses.Value)), 1), 9), addresses.At, result.Text{})
+		c.key("nameservers", min(max(len(deployment.HostsOf(addresses.Value)), 1), 9), addresses.At, result.Text{})
 	default:
 		c.key("nameservers", min(2, len(groups)*len(groups[0].Members)+groups[0].Peers), Place{}, i18n.T("assumed: no file sets it"))
 	}
-	var members []*deploy.Machine
+	var members []*deployment.Machine
 	var names []string
 	slaves, _ := strconv.Atoi(c.Topological("slaves"))
 	for i, g := range groups {
@@ -213,7 +215,7 @@ func (r *clusterReader) rocketCoordinators(c *Cluster, groups []*group.RocketGro
 			members, names = append(members, m), append(names, fmt.Sprintf("broker-%c-%d", 'a'+rune(i), id))
 		}
 	}
-	servers := deploy.HostsOf(cmp.Or(addresses, &source.Item{}).Value)
+	servers := deployment.HostsOf(cmp.Or(addresses, &source.Item{}).Value)
 	if c.Topological("nameservers") != strconv.Itoa(len(servers)) {
 		servers = nil
 	}
@@ -225,8 +227,8 @@ func (r *clusterReader) rocketCoordinators(c *Cluster, groups []*group.RocketGro
 }
 
 // countControllers adds the key for the controllers, which may run inside the NameServers.
-func countControllers(c *Cluster, all source.Items, namesrvs, controllers []*deploy.Machine) {
-	inside := slices.ContainsFunc(namesrvs, func(m *deploy.Machine) bool {
+func countControllers(c *Cluster, all source.Items, namesrvs, controllers []*deployment.Machine) {
+	inside := slices.ContainsFunc(namesrvs, func(m *deployment.Machine) bool {
 		return strings.EqualFold(m.Items.Get("enableControllerInNamesrv"), "true")
 	})
 	address := all.Find("controllerAddr")
@@ -239,13 +241,13 @@ func countControllers(c *Cluster, all source.Items, namesrvs, controllers []*dep
 				Why: result.Text{En: "enableControllerInNamesrv=true", Zh: "enableControllerInNamesrv=true"}})
 		}
 	case len(controllers) > 0:
-		n := len(deploy.EachServer(controllers))
+		n := len(deployment.EachServer(controllers))
 		if peers := controllers[0].Items.Get("controllerDLegerPeers"); peers != "" {
 			n = max(n, len(strings.Split(strings.Trim(peers, ";"), ";")))
 		}
 		c.countKey("controllers", min(n, 9), controllers)
 	case address != nil && !source.Unset(address.Value):
-		c.key("controllers", min(max(len(deploy.HostsOf(address.Value)), 1), 9), address.At, result.Text{})
+		c.key("controllers", min(max(len(deployment.HostsOf(address.Value)), 1), 9), address.At, result.Text{})
 	default:
 		c.key("controllers", 3, Place{}, i18n.T("assumed: no file sets it"))
 	}

@@ -13,10 +13,10 @@ import (
 // This file says where the servers of a cluster keep their data, so that the gate notices a change that leaves it behind.
 
 // listStorage returns Reading.Storage.
-func listStorage(machines []*deploy.Machine) (list []auditrecord.Storage) {
+func listStorage(machines []*deployment.Machine) (list []auditrecord.Storage) {
 	for _, m := range machines {
 		s := auditrecord.Storage{Role: m.Role, Servers: max(m.Count, 1), At: fmt.Sprint(m.At.File, ":", m.At.Line)}
-		if m.Role == "broker" && !deploy.IsBroker(m) {
+		if m.Role == "broker" && !deployment.IsBroker(m) {
 			s.Role = "controller"
 		}
 
@@ -28,7 +28,7 @@ func listStorage(machines []*deploy.Machine) (list []auditrecord.Storage) {
 			s.Volumes = append(s.Volumes, markUnknown(v))
 		}
 
-		if s.Volumes != nil && m.Disk != deploy.DiskLost && m.Role != "namesrv" {
+		if s.Volumes != nil && m.Disk != deployment.DiskLost && m.Role != "namesrv" {
 			list = append(list, s)
 		}
 	}
@@ -36,8 +36,8 @@ func listStorage(machines []*deploy.Machine) (list []auditrecord.Storage) {
 }
 
 // findDirectories returns the data directories in the settings of a server that is installed on a host.
-func findDirectories(m *deploy.Machine) (volumes []deploy.Volume) {
-	if m.Disk != deploy.DiskUnknown {
+func findDirectories(m *deployment.Machine) (volumes []deployment.Volume) {
+	if m.Disk != deployment.DiskUnknown {
 		return nil
 	}
 
@@ -46,16 +46,16 @@ func findDirectories(m *deploy.Machine) (volumes []deploy.Volume) {
 		dirs = []string{path.Join(root[0], "commitlog")}
 	}
 	for _, dir := range dirs {
-		volumes = append(volumes, deploy.Volume{"directory": dir})
+		volumes = append(volumes, deployment.Volume{"directory": dir})
 	}
 	return volumes
 }
 
 // markUnknown returns a volume without placeholders. The files need not name a namespace, because the command that applies them can.
-func markUnknown(v deploy.Volume) deploy.Volume {
-	marked := deploy.Volume{}
+func markUnknown(v deployment.Volume) deployment.Volume {
+	marked := deployment.Volume{}
 	for key, name := range v {
-		name = deploy.PlaceholderText.ReplaceAllString(source.Revealed(name), auditrecord.Unknown)
+		name = deployment.PlaceholderText.ReplaceAllString(source.Revealed(name), auditrecord.Unknown)
 		if source.Unset(name) || (key == "namespace" && name == "") {
 			name = auditrecord.Unknown
 		}

@@ -14,13 +14,13 @@ import (
 // This file finds which connections of a cluster use TLS.
 
 // noteTLS takes the encryption of the first broker for that of the cluster. The clients' own settings decide for them.
-func (r *clusterReader) noteTLS(c *Cluster, machines []*deploy.Machine) {
-	var tls deploy.TLS
-	if i := slices.IndexFunc(machines, deploy.IsBroker); i >= 0 {
+func (r *clusterReader) noteTLS(c *Cluster, machines []*deployment.Machine) {
+	var tls deployment.TLS
+	if i := slices.IndexFunc(machines, deployment.IsBroker); i >= 0 {
 		tls = tlsOf(machines[i])
 	}
 	for _, section := range []models.Section{models.ProducerSection, models.ConsumerSection} {
-		settings := r.Out.Clients[deploy.Client{Model: c.Model, Section: section}]
+		settings := r.Out.Clients[deployment.Client{Model: c.Model, Section: section}]
 		tls.Clients = tls.Clients || encrypts(settings.Get("security.protocol")) || settings.Get("useTLS") == "true"
 	}
 	c.tls.Name = "tls"
@@ -35,8 +35,8 @@ func (r *clusterReader) noteTLS(c *Cluster, machines []*deploy.Machine) {
 }
 
 // tlsOf adds what a broker's settings encrypt to what its image, chart, operator or service does.
-func tlsOf(m *deploy.Machine) deploy.TLS {
-	var own deploy.TLS
+func tlsOf(m *deployment.Machine) deployment.TLS {
+	var own deployment.TLS
 	switch m.Model {
 	case "kafka":
 		own = listenerTLS(m)
@@ -44,25 +44,25 @@ func tlsOf(m *deploy.Machine) deploy.TLS {
 		own.Clients = m.Items.Get("listeners.tcp") == "none" &&
 			slices.ContainsFunc(m.Items, func(it source.Item) bool { return strings.HasPrefix(it.Name, "listeners.ssl.") })
 	}
-	return deploy.TLS{Clients: own.Clients || m.TLS.Clients, Servers: own.Servers || m.TLS.Servers}
+	return deployment.TLS{Clients: own.Clients || m.TLS.Clients, Servers: own.Servers || m.TLS.Servers}
 }
 
 // listenerTLS reads the listeners of a Kafka broker. Clients use those that servers do not, or else the inter-broker one.
-func listenerTLS(m *deploy.Machine) deploy.TLS {
+func listenerTLS(m *deployment.Machine) deployment.TLS {
 	protocols := map[string]string{}
 	for entry := range strings.SplitSeq(strings.ToUpper(source.Unquoted(m.Items.Get("listener.security.protocol.map"))), ",") {
 		name, protocol, _ := strings.Cut(entry, ":")
 		protocols[strings.TrimSpace(name)] = protocol
 	}
-	plain := func(l deploy.Listener) bool { return !encrypts(cmp.Or(protocols[l.Name], l.Name)) }
-	between := deploy.Listener{Name: m.InterBrokerName()}
-	listeners := slices.DeleteFunc(deploy.ListenersOf(cmp.Or(m.Items.Get("advertised.listeners"), m.Items.Get("listeners"))), func(l deploy.Listener) bool {
+	plain := func(l deployment.Listener) bool { return !encrypts(cmp.Or(protocols[l.Name], l.Name)) }
+	between := deployment.Listener{Name: m.InterBrokerName()}
+	listeners := slices.DeleteFunc(deployment.ListenersOf(cmp.Or(m.Items.Get("advertised.listeners"), m.Items.Get("listeners"))), func(l deployment.Listener) bool {
 		return slices.Contains(m.ControllerListeners(), l.Name)
 	})
 	if len(listeners) > 1 {
-		listeners = slices.DeleteFunc(listeners, func(l deploy.Listener) bool { return l.Name == between.Name })
+		listeners = slices.DeleteFunc(listeners, func(l deployment.Listener) bool { return l.Name == between.Name })
 	}
-	return deploy.TLS{Clients: len(listeners) > 0 && !slices.ContainsFunc(listeners, plain), Servers: !plain(between)}
+	return deployment.TLS{Clients: len(listeners) > 0 && !slices.ContainsFunc(listeners, plain), Servers: !plain(between)}
 }
 
 // encrypts reports whether a security protocol of Kafka uses TLS.

@@ -15,13 +15,13 @@ import (
 )
 
 // clusterOf returns the cluster of a topic: the one that it names, that of its server, or else the first.
-func (r *clusterReader) clusterOf(t *deploy.Topic) string {
+func (r *clusterReader) clusterOf(t *deployment.Topic) string {
 	var all, named []string
 	for _, m := range r.Out.Machines {
 		if m.Model != "kafka" {
 			continue
 		}
-		if (t.Cluster != "" && m.Cluster == t.Cluster) || (t.Server != "" && slices.Contains(m.Hosts, deploy.ShortHost(t.Server))) {
+		if (t.Cluster != "" && m.Cluster == t.Cluster) || (t.Server != "" && slices.Contains(m.Hosts, deployment.ShortHost(t.Server))) {
 			return m.Cluster
 		}
 		all = append(all, m.Cluster)
@@ -42,8 +42,8 @@ func (r *clusterReader) clusterOf(t *deploy.Topic) string {
 }
 
 // topicsOf are the topics of a cluster.
-func (r *clusterReader) topicsOf(cluster string) []*deploy.Topic {
-	var out []*deploy.Topic
+func (r *clusterReader) topicsOf(cluster string) []*deployment.Topic {
+	var out []*deployment.Topic
 	for _, t := range r.Out.Topics {
 		if t.Cluster == cluster {
 			out = append(out, t)
@@ -81,7 +81,7 @@ func (k *kafkaCluster) declareTopics() {
 }
 
 // stream returns a topic with its settings. number maps the ids in the files to the brokers of the scenario.
-func (k *kafkaCluster) stream(t *deploy.Topic, number map[int]int) Stream {
+func (k *kafkaCluster) stream(t *deployment.Topic, number map[int]int) Stream {
 	s := Stream{Name: source.PlainName(t.Name), Section: models.Topic, Names: []string{t.Name}, At: t.At, Partitions: max(t.Partitions, len(t.Assignment)),
 		Managed: t.Managed}
 	for _, ids := range t.Assignment {
@@ -110,11 +110,11 @@ func (k *kafkaCluster) stream(t *deploy.Topic, number map[int]int) Stream {
 
 // isInternal reports whether a topic belongs to Kafka or to a tool.
 func isInternal(name string) bool {
-	return (strings.HasPrefix(name, "__") && !deploy.UnresolvedName(name)) || strings.HasPrefix(name, "_confluent")
+	return (strings.HasPrefix(name, "__") && !deployment.UnresolvedName(name)) || strings.HasPrefix(name, "_confluent")
 }
 
 // adoptFactor gives the brokers the replication factor that one of Kafka's own topics has.
-func (k *kafkaCluster) adoptFactor(t *deploy.Topic, replicas int) {
+func (k *kafkaCluster) adoptFactor(t *deployment.Topic, replicas int) {
 	name := native.FactorSettings[t.Name]
 	if name == "" || replicas == 0 {
 		return

@@ -20,7 +20,7 @@ func (r *clusterReader) idleSetting(c *Cluster, section models.Section, it sourc
 	t := product.Tables()[c.Model]
 	r.native.CheckForm(t, section, it)
 	rejected := section == models.Policy && it.Name == "queue-type" // see rabbitCluster.queues
-	if !rejected && c.leaveOut(section, it) && !check.OutsideSchema(it) && t.AccessFamily(it.Name) == "" && !tuning.MatchString(it.Name+"="+it.Value) {
+	if !rejected && c.leaveOut(section, it) && !startup.OutsideSchema(it) && t.AccessFamily(it.Name) == "" && !tuning.MatchString(it.Name+"="+it.Value) {
 		r.Log.Assume(t.Model, it.At, cmp.Or(it.As, it.Name), "this setting can change the result, and it is not simulated")
 	} else {
 		r.Log.Idle[it.Name] = true
@@ -60,7 +60,7 @@ func (r *clusterReader) unknown(c *Cluster, section models.Section, it source.It
 	}
 	if hint == "" { // otherwise it is a misspelling, which the broker does not apply either
 		c.leaveOut(section, it)
-		if check.OutsideSchema(it) {
+		if startup.OutsideSchema(it) {
 			return // checkKey reports it
 		}
 	}

@@ -23,7 +23,7 @@ func (c *Cluster) leaveOut(section models.Section, it source.Item) bool {
 	}
 	name := cmp.Or(t.AccessFamily(it.Name), it.Name)
 	// An unknown name that does not look like a setting may be a stray line of a secret.
-	named := name != it.Name || (len(name) <= 120 && (source.SettingLike.MatchString(name) || (t.Knows(section, name) && deploy.DottedName.MatchString(name))))
+	named := name != it.Name || (len(name) <= 120 && (source.SettingLike.MatchString(name) || (t.Knows(section, name) && deployment.DottedName.MatchString(name))))
 	if i, found := slices.BinarySearch(c.notSimulated, name); named && !found {
 		c.notSimulated = slices.Insert(c.notSimulated, i, name)
 	}

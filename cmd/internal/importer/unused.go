@@ -104,7 +104,7 @@ func (r *reader) citedFiles() map[string]bool {
 		add(p.At.File)
 	}
 	for _, t := range r.manifests.ResourcesOf("v1 Service") {
-		if slices.ContainsFunc(r.Out.Pods, func(p deploy.Pods) bool { return manifest.Selects(t, p.Workload) }) {
+		if slices.ContainsFunc(r.Out.Pods, func(p deployment.Pods) bool { return manifest.Selects(t, p.Workload) }) {
 			add(t.At.File)
 		}
 	}

@@ -17,7 +17,7 @@ var assumed = map[string]string{"rocketmq": "5.3"}
 
 // version chooses the profile of a cluster: the version that a file or --version names, or the nearest one that is simulated.
 // allowed are those in which such a cluster can exist at all.
-func (r *clusterReader) version(c *Cluster, machines []*deploy.Machine, written source.Items, allowed func(*models.VersionLine) bool) {
+func (r *clusterReader) version(c *Cluster, machines []*deployment.Machine, written source.Items, allowed func(*models.VersionLine) bool) {
 	t := product.Tables()[c.Model]
 	v := r.nearby.VersionOf(machines, written)
 	r.checkSameVersion(c, machines, v)
@@ -73,7 +73,7 @@ func (r *clusterReader) checkVersionFlag(model, number string, at Place) {
 }
 
 // checkSameVersion names the brokers that have another version than the cluster.
-func (r *clusterReader) checkSameVersion(c *Cluster, machines []*deploy.Machine, v product.Version) {
+func (r *clusterReader) checkSameVersion(c *Cluster, machines []*deployment.Machine, v product.Version) {
 	for _, m := range machines {
 		if own := m.Version; m.Role == "broker" && v.From == "" && own.From == "" && strings.Contains(own.Number, ".") &&
 			strings.Contains(v.Number, ".") && product.Distance(own.Number, v.Number) > 0 {
@@ -83,7 +83,7 @@ func (r *clusterReader) checkSameVersion(c *Cluster, machines []*deploy.Machine,
 }
 
 // revisedGuess drops an assumed version that the settings contradict, and assumes one that the image implies.
-func (r *clusterReader) revisedGuess(c *Cluster, machines []*deploy.Machine, written source.Items,
+func (r *clusterReader) revisedGuess(c *Cluster, machines []*deployment.Machine, written source.Items,
 	allowed func(*models.VersionLine) bool, v product.Version) product.Version {
 	t := product.Tables()[c.Model]
 	if (v.Stamp || (v.From == Assumed && v.At.IsZero())) && contradictsVersion(written, t, v) {
@@ -119,7 +119,7 @@ func contradictsVersion(written source.Items, t *models.Table, v product.Version
 }
 
 // assumeVersion gives a cluster without a known version the one that fits its settings best.
-func (r *clusterReader) assumeVersion(c *Cluster, machines []*deploy.Machine, written source.Items, allowed func(*models.VersionLine) bool, v product.Version) {
+func (r *clusterReader) assumeVersion(c *Cluster, machines []*deployment.Machine, written source.Items, allowed func(*models.VersionLine) bool, v product.Version) {
 	t := product.Tables()[c.Model]
 	line := r.fitting(c.Model, written, allowed, v)
 	c.Version, c.full = Value{Name: "version", Value: line.Name, From: Assumed, Why: i18n.T("assumed; use --version to change it")}, line.Last

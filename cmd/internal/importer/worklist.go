@@ -30,7 +30,7 @@ type reader struct {
 	ignore []string // see Options.Ignore
 
 	// What the formats build on.
-	nearby    *discover.Finder
+	nearby    *nearby.Finder
 	native    *native.Reader
 	images    *image.Reader
 	manifests *manifest.Store
@@ -44,9 +44,9 @@ type reader struct {
 	kube      *kube.Reader
 
 	// What uses their results.
-	checks  *check.Runner
+	checks  *startup.Runner
 	groups  *group.Grouper
-	account *account.Accountant
+	account *unread.Accountant
 	entries *clusterReader
 }
 
@@ -61,7 +61,7 @@ func newReader(opt Options) *reader {
 func connect(env work.Env) *reader {
 	r := &reader{Env: env}
 	r.Work = r
-	r.nearby = discover.New(r.Env)
+	r.nearby = nearby.New(r.Env)
 	r.native = native.New(r.Env)
 	r.images = image.New(r.Env, r.nearby, r.native, func() *image.Reader { return r.trial().images })
 	r.manifests = manifest.New(r.Env, r.nearby, r.native, r.images)
@@ -71,9 +71,9 @@ func connect(env work.Env) *reader {
 	r.compose = compose.New(r.Env, r.nearby, r.native, r.images, r.hosts, func() *compose.Reader { return r.trial().compose })
 	r.helm = helm.New(r.Env, r.nearby, r.native, r.images, r.manifests, func() *helm.Reader { return r.trial().helm }, r.releasesOf)
 	r.kube = kube.New(r.Env, r.native, r.images, r.manifests, func() *kube.Reader { return r.trial().kube })
-	r.checks = check.New(r.Env, r.images, r.manifests, r.hosts)
+	r.checks = startup.New(r.Env, r.images, r.manifests, r.hosts)
 	r.groups = group.New(r.Env, r.nearby)
-	r.account = account.New(r.Env, r.nearby)
+	r.account = unread.New(r.Env, r.nearby)
 	r.entries = &clusterReader{Env: r.Env, nearby: r.nearby, native: r.native, images: r.images, checks: r.checks, groups: r.groups, concerns: map[int]*Cluster{}}
 	return r
 }
@@ -88,7 +88,7 @@ func (r *reader) trial() *reader {
 // trialEnv returns an environment with the same files, and with a log and a deployment of its own.
 func (r *reader) trialEnv(budget *source.Budget) work.Env {
 	log := source.NewLog()
-	return work.Env{Options: r.Options, Files: r.Files.Trial(log), Log: log, Budget: budget, Out: deploy.New()}
+	return work.Env{Options: r.Options, Files: r.Files.Trial(log), Log: log, Budget: budget, Out: deployment.New()}
 }
 
 // Add implements work.List.
@@ -122,7 +122,7 @@ func (r *reader) Add(task work.Task) {
 func (r *reader) Check(subject any) { r.checks.Run(subject) }
 
 // releasesOf returns the releases that a file installs, without reading them.
-func (r *reader) releasesOf(f source.File) (found []deploy.Release) {
+func (r *reader) releasesOf(f source.File) (found []deployment.Release) {
 	trial := connect(r.trialEnv(&source.Budget{})) // nobody has asked for this file, so its size must not end the reading
 	trial.Files.Given = []source.File{f}
 	trial.helm.Found = &found

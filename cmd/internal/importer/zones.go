@@ -15,8 +15,8 @@ import (
 // spread deals the hosts of a cluster to zones, if the files say anything about them. brokers are the machines of
 // c.Hosts, and turn says which of the zones in turn each host gets. coordinators has one machine for each controller or
 // ZooKeeper server that the files describe.
-func (c *Cluster) spread(brokers []*deploy.Machine, turn func(host int) int, coordinators ...*deploy.Machine) {
-	first := slices.IndexFunc(brokers, func(m *deploy.Machine) bool { return m.Placement.Spread })
+func (c *Cluster) spread(brokers []*deployment.Machine, turn func(host int) int, coordinators ...*deployment.Machine) {
+	first := slices.IndexFunc(brokers, func(m *deployment.Machine) bool { return m.Placement.Spread })
 	if first < 0 || len(c.Hosts) < len(brokers) {
 		return
 	}
@@ -26,7 +26,7 @@ func (c *Cluster) spread(brokers []*deploy.Machine, turn func(host int) int, coo
 		usual = source.Distinct(append(usual, m.Placement.Zones...))
 	}
 	if len(usual) < 2 {
-		usual = append(usual, deploy.ZoneNames(deploy.AssumedZones)[len(usual):]...)
+		usual = append(usual, deployment.ZoneNames(deployment.AssumedZones)[len(usual):]...)
 	}
 	for i, m := range brokers {
 		zones := m.Placement.Zones
@@ -46,7 +46,7 @@ func (c *Cluster) spread(brokers []*deploy.Machine, turn func(host int) int, coo
 			c.Hosts[i].Settings = append(c.Hosts[i].Settings, Value{Name: "broker.rack", Value: zone, At: m.Placement.At, From: FromOperator})
 		}
 	}
-	if c.Model == "kafka" && !slices.ContainsFunc(brokers, func(m *deploy.Machine) bool { return m.Placement.RackAware || m.Items.Has("broker.rack") }) {
+	if c.Model == "kafka" && !slices.ContainsFunc(brokers, func(m *deployment.Machine) bool { return m.Placement.RackAware || m.Items.Has("broker.rack") }) {
 		c.Settings[models.Broker] = append(c.Settings[models.Broker], Value{Name: "broker.rack", From: FromBroker,
 			Why: i18n.T("not set, so replicas are placed without regard to zones")})
 	}
@@ -64,7 +64,7 @@ func (c *Cluster) spread(brokers []*deploy.Machine, turn func(host int) int, coo
 }
 
 // spreadCoordinators adds the controllers, ZooKeeper servers and NameServers to the members of the zones.
-func (c *Cluster) spreadCoordinators(brokers, coordinators []*deploy.Machine, first int, members map[string][]string) {
+func (c *Cluster) spreadCoordinators(brokers, coordinators []*deployment.Machine, first int, members map[string][]string) {
 	for _, pair := range [][2]string{{"controllers", "controller-"}, {"zookeepers", "zk-"}, {"nameservers", "namesrv-"}} {
 		key, prefix := pair[0], pair[1]
 		n, _ := strconv.Atoi(c.Topological(key))

@@ -24,7 +24,7 @@ const (
 
 // Server serves the page and its engine to this machine alone.
 type Server struct {
-	*local.Site
+	*localserver.Site
 	// Learner keeps the progress and the preferences; in memory, unless the caller replaces it before Serve.
 	Learner *learnstate.Store
 
@@ -39,13 +39,13 @@ type Server struct {
 type asking struct{ cancel context.CancelFunc }
 
 // Listen opens a loopback port; 0 takes a free one. URL is where the page is.
-func Listen(port int) (net.Listener, error) { return local.Listen(port) }
+func Listen(port int) (net.Listener, error) { return localserver.Listen(port) }
 
 // NewServer makes a server for a listener of Listen.
 func NewServer(e *Engine, l net.Listener) *Server {
 	s := &Server{Learner: new(learnstate.Store), engine: e, slots: make(chan struct{}, maxTogether), pages: map[string]*asking{}}
 	go libraryPlayables() // the first picture waits for the catalogue, so read it while the browser starts
-	s.Site = local.New(l, http.HandlerFunc(s.route))
+	s.Site = localserver.New(l, http.HandlerFunc(s.route))
 	return s
 }
 
@@ -54,33 +54,33 @@ func (s *Server) route(w http.ResponseWriter, r *http.Request) {
 	if slices.Contains([]string{"/seeds", "/practice", "/remember"}, r.URL.Path) {
 		post = r.URL.Path
 	}
-	if !local.Allow(w, r, post) {
+	if !localserver.Allow(w, r, post) {
 		return
 	}
 	switch r.URL.Path {
 	case "/catalogue":
-		local.Reply(w, r, s.engine.Catalogue())
+		localserver.Reply(w, r, s.engine.Catalogue())
 	case "/cards":
-		local.Reply(w, r, practice.Cards())
+		localserver.Reply(w, r, practice.Cards())
 	case "/explain":
-		local.Reply(w, r, practice.Explain(r.URL.Query().Get("q")))
+		localserver.Reply(w, r, practice.Explain(r.URL.Query().Get("q")))
 	case "/practice":
 		var request practice.Request
-		if local.Read(w, r, maxRequest, &request) {
+		if localserver.Read(w, r, maxRequest, &request) {
 			state, problem := s.Learner.Update(request.Apply)
-			local.Reply(w, r, learnerReply{practice.NewStep(state), problem})
+			localserver.Reply(w, r, learnerReply{practice.NewStep(state), problem})
 		}
 	case "/remember":
 		var change practice.Change
-		if local.Read(w, r, maxRequest, &change) {
+		if localserver.Read(w, r, maxRequest, &change) {
 			s.replyState(w, r, change.Apply)
 		}
 	case "/state":
 		s.replyState(w, r)
 	case "/questions":
-		local.Reply(w, r, Questions())
+		localserver.Reply(w, r, Questions())
 	case "/search":
-		local.Reply(w, r, Search(r.URL.Query().Get("q")))
+		localserver.Reply(w, r, Search(r.URL.Query().Get("q")))
 	case "/play":
 		s.run(w, r, func(ctx context.Context, request *Request) (any, error) { return s.engine.Play(ctx, request) })
 	case "/seeds":
@@ -99,13 +99,13 @@ type learnerReply struct {
 // replyState applies changes to the learner's state, and responds with it.
 func (s *Server) replyState(w http.ResponseWriter, r *http.Request, changes ...func(*practice.State)) {
 	state, problem := s.Learner.Update(changes...)
-	local.Reply(w, r, learnerReply{practice.Step{State: state}, problem})
+	localserver.Reply(w, r, learnerReply{practice.Step{State: state}, problem})
 }
 
 // run answers a request that has to be simulated.
 func (s *Server) run(w http.ResponseWriter, r *http.Request, simulate func(context.Context, *Request) (any, error)) {
 	var request Request
-	if !local.Read(w, r, maxRequest, &request) {
+	if !localserver.Read(w, r, maxRequest, &request) {
 		return
 	}
 	who := r.Header.Get(pageHeader)
@@ -129,7 +129,7 @@ func (s *Server) run(w http.ResponseWriter, r *http.Request, simulate func(conte
 	case err != nil:
 		http.Error(w, err.Error(), http.StatusInternalServerError)
 	default:
-		local.Reply(w, r, answer)
+		localserver.Reply(w, r, answer)
 	}
 }
 

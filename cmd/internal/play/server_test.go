@@ -68,10 +68,10 @@ func TestServerIsForItsPageOnly(t *testing.T) {
 		"no token":               request(t, "GET", base+"/", ""),
 		"a wrong one":            request(t, "GET", base+"/?token=x", ""),
 		"no token for a file":    request(t, "GET", base+"/main.js", ""),
-		"a name bound to it":     request(t, "GET", base+"/catalogue", "", "Host", "evil.example:"+s.Port, local.TokenHeader, s.Token),
-		"another port":           request(t, "GET", base+"/catalogue", "", "Host", "127.0.0.1:1", local.TokenHeader, s.Token),
-		"another site":           request(t, "POST", base+"/play", "{}", "Origin", "http://evil.example", local.TokenHeader, s.Token, "Content-Type", "application/json"),
-		"a sandboxed page":       request(t, "POST", base+"/play", "{}", "Origin", "null", local.TokenHeader, s.Token, "Content-Type", "application/json"),
+		"a name bound to it":     request(t, "GET", base+"/catalogue", "", "Host", "evil.example:"+s.Port, localserver.TokenHeader, s.Token),
+		"another port":           request(t, "GET", base+"/catalogue", "", "Host", "127.0.0.1:1", localserver.TokenHeader, s.Token),
+		"another site":           request(t, "POST", base+"/play", "{}", "Origin", "http://evil.example", localserver.TokenHeader, s.Token, "Content-Type", "application/json"),
+		"a sandboxed page":       request(t, "POST", base+"/play", "{}", "Origin", "null", localserver.TokenHeader, s.Token, "Content-Type", "application/json"),
 		"the learner's state":    request(t, "GET", base+"/state", ""),
 		"a change of it":         request(t, "POST", base+"/remember", "{}", "Content-Type", "application/json"),
 		"the token elsewhere":    request(t, "GET", base+"/catalogue?token="+s.Token, ""),
@@ -118,7 +118,7 @@ func TestARefusedRequestChangesNoProgress(t *testing.T) {
 			change + `, "preferences": 1, "known": 1}`:     http.StatusBadRequest,
 			change + strings.Repeat(" ", maxRequest) + "}": http.StatusRequestEntityTooLarge,
 		} {
-			r := request(t, "POST", "http://127.0.0.1:"+s.Port+path, body, local.TokenHeader, s.Token, "Content-Type", "application/json")
+			r := request(t, "POST", "http://127.0.0.1:"+s.Port+path, body, localserver.TokenHeader, s.Token, "Content-Type", "application/json")
 			code, _, _ := get(t, &http.Client{}, r)
 			require.Equal(t, want, code, path)
 		}
@@ -131,14 +131,14 @@ func TestServerPlays(t *testing.T) {
 	s := serve(t)
 	base := "http://127.0.0.1:" + s.Port
 	c := &http.Client{}
-	code, text, _ := get(t, c, request(t, "GET", base+"/catalogue", "", local.TokenHeader, s.Token))
+	code, text, _ := get(t, c, request(t, "GET", base+"/catalogue", "", localserver.TokenHeader, s.Token))
 	require.Equal(t, http.StatusOK, code)
 	var list Catalogue
 	require.NoError(t, json.Unmarshal([]byte(text), &list))
 	require.Greater(t, len(list.Scenarios), 50)
 
 	post := func(body, kind string) (int, string) {
-		code, text, _ := get(t, c, request(t, "POST", base+"/play", body, local.TokenHeader, s.Token, "Content-Type", kind))
+		code, text, _ := get(t, c, request(t, "POST", base+"/play", body, localserver.TokenHeader, s.Token, "Content-Type", kind))
 		return code, text
 	}
 	code, text = post(`{"v": 1, "scenario": "free-rabbitmq", "preview": true}`, "application/json")
@@ -157,7 +157,7 @@ func TestNewerRequestEndsOlder(t *testing.T) {
 	s := serve(t)
 	long := `{"v": 1, "scenario": "free-kafka", "edits": [{"set": {"key": "duration", "value": "30m"}}, {"set": {"key": "workload.producerRate", "value": 1000}}, {"set": {"key": "workload.messageSize", "value": "100B"}}]}`
 	ask := func(page, body string) (int, string) {
-		code, text, _ := get(t, &http.Client{}, request(t, "POST", "http://127.0.0.1:"+s.Port+"/play", body, local.TokenHeader, s.Token, "Content-Type", "application/json", pageHeader, page))
+		code, text, _ := get(t, &http.Client{}, request(t, "POST", "http://127.0.0.1:"+s.Port+"/play", body, localserver.TokenHeader, s.Token, "Content-Type", "application/json", pageHeader, page))
 		return code, text
 	}
 	older := make(chan int)

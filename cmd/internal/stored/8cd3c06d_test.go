@@ -1,4 +1,4 @@
-package compat_test
+package stored_test
 
 import (
 	"os"

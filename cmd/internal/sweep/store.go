@@ -314,7 +314,7 @@ func openStore(path, what string, lean bool) (*Store, error) {
 	}
 	s := newStore()
 	s.file, s.lean = f, lean
-	if s.unlock, err = output.Lock(path); err == nil {
+	if s.unlock, err = outfile.Lock(path); err == nil {
 		if err = s.resume(headerOf(what)); err == nil {
 			return s, nil
 		}
@@ -342,7 +342,7 @@ func unspread(path string) error {
 	if err := newStore().read(io.MultiReader(bytes.NewReader(head[:n]), f)); err != nil {
 		return err // something else, which stays as it is
 	}
-	unlock, err := output.Lock(path)
+	unlock, err := outfile.Lock(path)
 	if err != nil {
 		return err
 	}
@@ -351,8 +351,8 @@ func unspread(path string) error {
 	if err != nil {
 		return err
 	}
-	files := &output.Plan{Force: true}
-	file, err := files.File("", path, output.SweepResults)
+	files := &outfile.Plan{Force: true}
+	file, err := files.File("", path, outfile.SweepResults)
 	if err != nil {
 		return err
 	}

@@ -49,7 +49,7 @@ func verifyOnBroker(t *testing.T, system string) *System {
 	require.NoError(t, err)
 	sc, problems := scenarios.Load("brokers.yaml", text)
 	require.NoError(t, problems.Err())
-	cache, err := dist.UserCache()
+	cache, err := install.UserCache()
 	require.NoError(t, err)
 	p, problems := NewPlan(sc, Options{Systems: []string{system}, Seeds: []uint64{1}, Cache: cache, Fetch: true})
 	require.NoError(t, problems.Err())

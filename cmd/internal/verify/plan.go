@@ -37,8 +37,8 @@ type Options struct {
 	Set   []string
 	Seeds []uint64
 	// Homes are installed distributions, which take precedence over those of the cache.
-	Homes []dist.Distribution
-	Cache dist.Cache
+	Homes []install.Distribution
+	Cache install.Cache
 	// Fetch allows downloads into the cache.
 	Fetch bool
 	// Keep is a directory for the configuration, the logs and the history of each system; "": nothing is kept.
@@ -59,7 +59,7 @@ type Plan struct {
 // target is a system with the distribution that runs it.
 type target struct {
 	system   *scenarios.System
-	dist     dist.Distribution
+	dist     install.Distribution
 	replaces string // an assumed version that cannot run
 	withheld []string
 }
@@ -98,11 +98,11 @@ func NewPlan(sc *scenarios.Scenario, opt Options) (*Plan, scenarios.Problems) {
 }
 
 // distribution prefers a home of the system's line of releases, then any home of its model, then the nearest pinned release.
-func (o *Options) distribution(sys *scenarios.System) dist.Distribution {
+func (o *Options) distribution(sys *scenarios.System) install.Distribution {
 	line := product.Of(sys.Model).Nearest(sys.Set.Version())
-	homes := slices.DeleteFunc(slices.Clone(o.Homes), func(d dist.Distribution) bool { return d.Model != sys.Model })
+	homes := slices.DeleteFunc(slices.Clone(o.Homes), func(d install.Distribution) bool { return d.Model != sys.Model })
 	if len(homes) > 0 {
-		return homes[max(0, slices.IndexFunc(homes, func(d dist.Distribution) bool { return dist.Line(d.Version) == line }))]
+		return homes[max(0, slices.IndexFunc(homes, func(d install.Distribution) bool { return install.Line(d.Version) == line }))]
 	}
 	d, _ := o.Cache.Pinned(sys.Model, line) // each supported line has one
 	return d

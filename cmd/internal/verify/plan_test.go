@@ -16,10 +16,10 @@ import (
 
 const head = "name: x\nduration: 20s\nworkload: {producerRate: 5}\n"
 
-func tryPlan(t *testing.T, text string, homes ...dist.Distribution) (*Plan, scenarios.Problems) {
+func tryPlan(t *testing.T, text string, homes ...install.Distribution) (*Plan, scenarios.Problems) {
 	sc, problems := scenarios.Load("x.yaml", []byte(text))
 	require.NoError(t, problems.Err())
-	return NewPlan(sc, Options{Cache: dist.Cache(t.TempDir()), Homes: homes, Seeds: []uint64{1, 2}})
+	return NewPlan(sc, Options{Cache: install.Cache(t.TempDir()), Homes: homes, Seeds: []uint64{1, 2}})
 }
 
 // planCluster returns a plan and the cluster of its first system.
@@ -85,7 +85,7 @@ func TestRefusals(t *testing.T) {
 			require.Len(t, sets, strings.Count(problems[0].Text, "--set "), problems[0].Text)
 			if sets != nil {
 				require.NoError(t, sc.SetAll(sets))
-				_, problems = NewPlan(sc, Options{Cache: dist.Cache(t.TempDir())})
+				_, problems = NewPlan(sc, Options{Cache: install.Cache(t.TempDir())})
 				require.Empty(t, problems)
 			}
 		})
@@ -161,7 +161,7 @@ cluster_partition_handling.pause_if_all_down.recover = ignore
 
 func TestTheVersionThatRunsIsSimulated(t *testing.T) {
 	p, problems := tryPlan(t, head+"systems: {rabbitmq: {version: '4.2'}, kafka: {version: '4.1', coordination: kraft}}",
-		dist.Distribution{Model: "kafka", Version: "3.9.0"})
+		install.Distribution{Model: "kafka", Version: "3.9.0"})
 	require.Empty(t, problems)
 	for i, want := range []string{"4.2.5", "3.9.0"} {
 		require.Equal(t, want, p.scenario.Systems[i].Set.Version())

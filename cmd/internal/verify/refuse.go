@@ -91,8 +91,8 @@ func chooseAmong(words []string) i18n.Text { return i18n.Textf("choose among %s"
 // keep the system's mode in the version that runs.
 func (c *checker) checkVersion(t *target, isHome bool) (sets []string) {
 	sys, p := t.system, product.Of(t.system.Model)
-	line, lines := dist.Line(t.dist.Version), p.Lines()
-	moved := line != dist.Line(sys.Set.Version())
+	line, lines := install.Line(t.dist.Version), p.Lines()
+	moved := line != install.Line(sys.Set.Version())
 	if moved && sys.Model == "kafka" && !sys.Set.IsSet(models.Topology, p.ModeKey) { // its default depends on the version
 		sets = append(sets, sys.Name+"."+p.ModeKey+"="+p.Mode(sys.Set))
 	}
@@ -160,7 +160,7 @@ func (c *checker) checkHardware(e entry, load *product.Load) {
 
 func (c *checker) checkTopology(e entry) {
 	sys, mode := c.system, c.product.Mode(c.system.Set)
-	if modes, known := c.product.Modes[dist.Line(sys.Set.Version())]; known {
+	if modes, known := c.product.Modes[install.Line(sys.Set.Version())]; known {
 		c.refuse(e, use{!slices.Contains(modes, mode), c.product.ModeKey + ": " + mode, c.product.ModeKey + "=" + modes[0], chooseAmong(modes)})
 	}
 	c.refuse(e, use{used: mode == "kraft" && sys.Controller != "", key: "controller"})

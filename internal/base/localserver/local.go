@@ -1,7 +1,7 @@
-// Package local serves a page to this machine alone: its address holds a token, without which nothing is answered.
+// Package localserver serves a page to this machine alone: its address holds a token, without which nothing is answered.
 //
 // It is written for mqsim's own commands. Its exported names stay in later releases; see docs/upgrading.md.
-package local
+package localserver
 
 import (
 	"context"

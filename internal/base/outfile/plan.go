@@ -1,6 +1,6 @@
-// Package output is where commands write to. What would destroy something, and what cannot be written, is found out before
+// Package outfile is where commands write to. What would destroy something, and what cannot be written, is found out before
 // anything runs; a file then gets its new content whole or keeps the old.
-package output
+package outfile
 
 import (
 	"errors"

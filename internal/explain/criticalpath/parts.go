@@ -1,4 +1,4 @@
-package causes
+package criticalpath
 
 import (
 	"slices"

@@ -104,11 +104,11 @@ func accumulate(times []sim.Time) (out [][2]result.Number) {
 		rows = nil
 	}
 	for i, t := range times {
-		if i == 0 || t-times[i-1] > verdict.Step {
+		if i == 0 || t-times[i-1] > checker.Step {
 			flush()
 			out = append(out, [2]result.Number{result.Seconds(int64(t)), result.Int(int64(i))})
 		}
-		if len(rows) == 0 || i == len(times)-1 || times[i+1]/verdict.Step != t/verdict.Step {
+		if len(rows) == 0 || i == len(times)-1 || times[i+1]/checker.Step != t/checker.Step {
 			rows = append(rows, []int64{int64(t), int64(i + 1)})
 		}
 	}

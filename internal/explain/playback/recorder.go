@@ -55,7 +55,7 @@ func (r *Recorder) sample() {
 	if slices.ContainsFunc(fresh, func(e sim.DomainEvent) bool { return e.Kind == "fault-start" }) {
 		r.cuts[r.seconds(w.Now())] = currentCuts(w)
 	}
-	r.events, r.next = len(w.Trace.Events), w.Now()+verdict.Step
+	r.events, r.next = len(w.Trace.Events), w.Now()+checker.Step
 	r.begin(w.Now())
 	r.Cluster.Holdings(func(v models.Holding) {
 		if partition := h.Part(v.Stream, v.Partition); partition != workload.NoPart {

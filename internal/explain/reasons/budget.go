@@ -15,7 +15,7 @@ const unknownReason i18n.Msg = "for an unknown reason"
 
 // Budgets gives the outages of a result the reasons that its incidents already have, in the form of Outage.Budget and
 // Outage.Waits. Call it when those reasons are final. endings and paths are those of Explainer.EndOutages.
-func Budgets(r *result.Result, endings []verdict.Ending, paths [][]result.Part) {
+func Budgets(r *result.Result, endings []checker.Ending, paths [][]result.Part) {
 	incidents := newIncidentIndex(r.Incidents)
 	for i := range r.Outages {
 		o := &r.Outages[i]
@@ -67,7 +67,7 @@ func (x incidentIndex) during(o *result.Outage, reasons []result.Reason) []resul
 
 // findReasons returns the reasons of each incident that the clients of an outage had during it, beginning with the one that
 // ended closest to it. Consumers that had no incident were idle, and waited for what the producers waited for.
-func (x incidentIndex) findReasons(o *result.Outage, e *verdict.Ending) (lists [][]result.Reason) {
+func (x incidentIndex) findReasons(o *result.Outage, e *checker.Ending) (lists [][]result.Reason) {
 	var own []*result.Incident
 	for _, in := range x.incidents.Touching(o.From, o.To) {
 		ofClient := e.Client == "" || e.Client == in.Subscriber || slices.Contains(in.Clients, e.Client)
@@ -78,7 +78,7 @@ func (x incidentIndex) findReasons(o *result.Outage, e *verdict.Ending) (lists [
 		}
 	}
 	if len(own) == 0 && e.Read {
-		return x.findReasons(o, &verdict.Ending{Partition: e.Partition})
+		return x.findReasons(o, &checker.Ending{Partition: e.Partition})
 	}
 
 	distance := func(in *result.Incident) result.Number { return max(in.To-o.To, o.To-in.To) }

@@ -21,18 +21,18 @@ func TestBudgetComesFromTheIncidentsOfItsScope(t *testing.T) {
 	path := []result.Part{{From: result.Int(10), To: result.Int(20), Host: "path"}}
 
 	for name, c := range map[string]struct {
-		scope verdict.Ending
+		scope checker.Ending
 		path  []result.Part
 		want  []string
 	}{
-		"a whole topic":          {verdict.Ending{Client: "a to b"}, path, []string{"10..14 n1", "14..20 n2"}},
-		"one partition":          {verdict.Ending{Client: "a to b", Partition: "t-0"}, path, []string{"10..16 n1", "16..20 path"}},
-		"a client named full":    {verdict.Ending{Client: "full"}, nil, []string{"10..15 n3", "15..20 "}},
-		"no incident of its own": {verdict.Ending{Client: "other"}, path, []string{"10..20 path"}},
-		"idle consumers":         {verdict.Ending{Read: true, Client: "g", Partition: "t-1"}, nil, []string{"10..14 ", "14..20 n2"}},
+		"a whole topic":          {checker.Ending{Client: "a to b"}, path, []string{"10..14 n1", "14..20 n2"}},
+		"one partition":          {checker.Ending{Client: "a to b", Partition: "t-0"}, path, []string{"10..16 n1", "16..20 path"}},
+		"a client named full":    {checker.Ending{Client: "full"}, nil, []string{"10..15 n3", "15..20 "}},
+		"no incident of its own": {checker.Ending{Client: "other"}, path, []string{"10..20 path"}},
+		"idle consumers":         {checker.Ending{Read: true, Client: "g", Partition: "t-1"}, nil, []string{"10..14 ", "14..20 n2"}},
 	} {
 		r := &result.Result{Incidents: incidents, Outages: []result.Outage{{From: result.Int(10), To: result.Int(20)}}}
-		Budgets(r, []verdict.Ending{c.scope}, [][]result.Part{c.path})
+		Budgets(r, []checker.Ending{c.scope}, [][]result.Part{c.path})
 
 		var got []string
 		for _, p := range r.Outages[0].Budget {

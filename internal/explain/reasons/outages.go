@@ -25,7 +25,7 @@ type Waiter interface {
 
 // EndOutages fills in how each outage ended, and adds the broker's rules behind that. It returns the critical path of
 // each outage, where that is known. endings and paths correspond to r.Outages.
-func (s *Explainer) EndOutages(endings []verdict.Ending) (paths [][]result.Part) {
+func (s *Explainer) EndOutages(endings []checker.Ending) (paths [][]result.Part) {
 	paths = make([][]result.Part, len(endings))
 	c, ok := s.Cluster.(Waiter)
 	if !ok || s.Record == nil {
@@ -56,23 +56,23 @@ func (s *Explainer) EndOutages(endings []verdict.Ending) (paths [][]result.Part)
 
 // othersWereRead reports whether a gap in all reads of a group ended with a new message of another partition, while the
 // stalled one went on waiting.
-func (s *Explainer) othersWereRead(e *verdict.Ending, all []verdict.Ending) bool {
+func (s *Explainer) othersWereRead(e *checker.Ending, all []checker.Ending) bool {
 	if !e.Read || e.Partition != "" {
 		return false
 	}
 
 	read := &s.ev.History.Deliveries[e.Delivery]
-	isOwn := func(p verdict.Ending) bool { return p.Read && p.Client == e.Client && p.Partition != "" }
-	stalledToo := func(p verdict.Ending) bool {
+	isOwn := func(p checker.Ending) bool { return p.Read && p.Client == e.Client && p.Partition != "" }
+	stalledToo := func(p checker.Ending) bool {
 		return isOwn(p) && p.To == e.To && p.Partition == s.partitionName(read.Part)
 	}
-	outlasts := func(p verdict.Ending) bool { return isOwn(p) && p.From <= e.From && p.To > e.To }
+	outlasts := func(p checker.Ending) bool { return isOwn(p) && p.From <= e.From && p.To > e.To }
 	return s.ev.History.Send(read.ID).Due > e.From && !slices.ContainsFunc(all, stalledToo) && slices.ContainsFunc(all, outlasts)
 }
 
 // outage finds the step in which an outage ended.
-func (s *Explainer) outage(e *verdict.Ending) causes.Outage {
-	o := causes.Outage{From: s.Origin + e.From, To: s.Origin + e.To, Read: e.Read}
+func (s *Explainer) outage(e *checker.Ending) criticalpath.Outage {
+	o := criticalpath.Outage{From: s.Origin + e.From, To: s.Origin + e.To, Read: e.Read}
 	if !e.Read {
 		o.Names = []string{s.partitionName(s.ev.History.Send(e.Ack).Part)}
 		o.End = s.Record.StepAt(s.ev.History.Producers[e.Ack.Producer()].Name, o.To)
@@ -136,7 +136,7 @@ func accountsFor(s *models.Setting, p *result.Part) bool {
 const late = 3 * sim.Second
 
 // endedHow names the change without which an outage would have continued. The words are values of the result format.
-func (s *Explainer) endedHow(model string, o *result.Outage, why *causes.Explanation) string {
+func (s *Explainer) endedHow(model string, o *result.Outage, why *criticalpath.Explanation) string {
 	turn, from := why.Turn, s.Origin+timeOf(o.From)
 	switch {
 	case turn != nil:

@@ -58,7 +58,7 @@ func (s *Explainer) expiredIn(from, to sim.Time) []wait.Stretch {
 }
 
 // pathOf returns the critical path of a wait, if it has ended and its steps were recorded.
-func (s *Explainer) pathOf(e *verdict.Ending) (path []wait.Stretch) {
+func (s *Explainer) pathOf(e *checker.Ending) (path []wait.Stretch) {
 	if s.Record == nil || e.Open {
 		return nil
 	}
@@ -69,10 +69,10 @@ func (s *Explainer) pathOf(e *verdict.Ending) (path []wait.Stretch) {
 }
 
 // stretch completes a part of a critical path with the value of its setting.
-func (s *Explainer) stretch(t causes.Stretch) wait.Stretch {
+func (s *Explainer) stretch(t criticalpath.Stretch) wait.Stretch {
 	timer := settingName(t.Setting)
 	s.resolveSetting(&t.Part, t.Subjects)
-	if t.End == causes.Start && !s.happens("process-ready", t.Host, timeOf(t.To)-sample.Resolution, timeOf(t.To)) { // the path leaves the server before it is up
+	if t.End == criticalpath.Start && !s.happens("process-ready", t.Host, timeOf(t.To)-sample.Resolution, timeOf(t.To)) { // the path leaves the server before it is up
 		t.Worded = s.happens("host-up", t.Host, timeOf(t.From), timeOf(t.To))
 		if t.Worded {
 			t.Text = i18n.Textf("until the machine of %s had booted", t.Host)

@@ -25,7 +25,7 @@ type Run struct {
 	Settings *models.Resolved
 	Sampled  *sample.Evidence
 	// Record has the steps of the run for the causal walk; nil if they were not recorded.
-	Record *causes.Record
+	Record *criticalpath.Record
 }
 
 // Explainer adds reasons to one result.
@@ -97,7 +97,7 @@ func (s *Explainer) decide(in *result.Incident, p wait.Proposal) (out result.Par
 }
 
 // Pauses fills in the reasons of the pauses of all writes that were too short to be incidents. endings correspond to the outages.
-func (s *Explainer) Pauses(endings []verdict.Ending) {
+func (s *Explainer) Pauses(endings []checker.Ending) {
 	for i := range s.r.Outages {
 		o := &s.r.Outages[i]
 		from, to := timeOf(o.From), timeOf(o.To)

@@ -24,7 +24,7 @@ func AddRules(r *result.Result, c models.Cluster) {
 }
 
 // addRules adds the broker's rules behind an outage: those of what it waited for, and of how it ended.
-func (s *Explainer) addRules(o *result.Outage, why *causes.Explanation, endings []models.Rule) {
+func (s *Explainer) addRules(o *result.Outage, why *criticalpath.Explanation, endings []models.Rule) {
 	ended := false
 	for i, w := range why.Waits {
 		part := &why.Parts[i]

@@ -51,7 +51,9 @@ const (
 // forecast, and says of every other cause whether its timer ended the wait.
 func Decide(c Case) []Finding {
 	// Repeated timeouts of a client end nothing: they go on until something else changes.
-	c.Path = filter(c.Path, func(t Stretch) bool { return !t.Client || t.End != causes.Deadline || t.Timer == "" || t.Setting != "" })
+	c.Path = filter(c.Path, func(t Stretch) bool {
+		return !t.Client || t.End != criticalpath.Deadline || t.Timer == "" || t.Setting != ""
+	})
 	var spans []span
 	for i := range c.Spans {
 		for _, x := range c.causesOf(i) {
@@ -118,11 +120,11 @@ func (c *Case) detourOf(x span) blocker.Cause {
 func (c *Case) overrules(t Stretch, x span) bool {
 	switch {
 	case !x.Found():
-		return t.Timer != "" || t.End == causes.Deadline || t.isRepair()
+		return t.Timer != "" || t.End == criticalpath.Deadline || t.isRepair()
 	case x.Length() < retryLag || !t.Worded:
 		return false
 	case x.Kind == blocker.Election: // a server was back before the others had elected a leader
-		return t.End == causes.Start && t.endsWith(x) && t.From <= x.From+sample.Resolution
+		return t.End == criticalpath.Start && t.endsWith(x) && t.From <= x.From+sample.Resolution
 	case x.RoundTrip > 0:
 		return t.Timer != "" && sample.Minor(x.RoundTrip, x.Length())
 	}
@@ -155,13 +157,13 @@ func (c *Case) causeOfStretch(t Stretch, i int) blocker.Cause {
 // deadline of, or for, the same host.
 func (c *Case) waitsFor(x span, t Stretch) bool {
 	if t.Timer == "" {
-		return t.End == causes.Deadline && (t.isAbout(x) || (x.Host != "" && t.Host == x.Host))
+		return t.End == criticalpath.Deadline && (t.isAbout(x) || (x.Host != "" && t.Host == x.Host))
 	}
 	if t.Timer != c.Timers[x.Cause].Name {
 		return false
 	}
 	// Every client has periodic tasks of its own.
-	return t.End != causes.Interval || !t.Client || len(c.Timers[x.Cause].Owners) == 0 || slices.Contains(c.Timers[x.Cause].Owners, t.Host)
+	return t.End != criticalpath.Interval || !t.Client || len(c.Timers[x.Cause].Owners) == 0 || slices.Contains(c.Timers[x.Cause].Owners, t.Host)
 }
 
 // expires reports whether the timer of a span expired at its end, on the path or not.
@@ -226,7 +228,7 @@ func (c *Case) roleOfTimer(x span, end *Stretch) Role {
 	case end != nil && end.isRepair() && x.To-c.Since < timer.Length-sample.Gap:
 		return Unexpired
 	case end != nil: // an unnamed timer may be this very one
-		other = end.isRepair() || end.End == causes.Intervene || end.Timer != "" || timer.Reported
+		other = end.isRepair() || end.End == criticalpath.Intervene || end.Timer != "" || timer.Reported
 	case timer.Reported:
 		other = !c.expires(x) && !near(x.Length(), timer.Length)
 	}
@@ -243,14 +245,14 @@ func isWorthTelling(end Stretch, wait []span, timed bool) bool {
 	switch {
 	case !end.Worded || x.Length() < retryLag || (resumed && !end.isRepair()):
 		return false
-	case end.End == causes.Intervene:
+	case end.End == criticalpath.Intervene:
 		return is(x.Cause, detection)
 	case end.isRepair():
 		return timed || is(x.Cause, detection)
 	case timed || end.Setting != "":
 		return end.takesMostOf(x) && x.Kind != blocker.Redelivery
 	case is(x.Cause, ofServers): // a state that its server checks only now and then
-		return end.End == causes.Interval && end.Host == x.Host && end.Host != ""
+		return end.End == criticalpath.Interval && end.Host == x.Host && end.Host != ""
 	}
-	return end.End == causes.Deadline && end.takesMostOf(x) && !is(x.Cause, absence)
+	return end.End == criticalpath.Deadline && end.takesMostOf(x) && !is(x.Cause, absence)
 }

@@ -17,7 +17,7 @@ import (
 
 // Endings returns the successes from which the critical path of an incident leads back: in downtime those that end the
 // gaps of the lane with the longest one, and in slow service that of the message that waited longest. Lag has none.
-func Endings(ev *sample.Evidence, in *result.Incident, lanes []sample.Lane) (best []verdict.Ending) {
+func Endings(ev *sample.Evidence, in *result.Incident, lanes []sample.Lane) (best []checker.Ending) {
 	if len(lanes) == 0 || in.Kind == result.Lagging {
 		return nil
 	}
@@ -36,14 +36,14 @@ func Endings(ev *sample.Evidence, in *result.Incident, lanes []sample.Lane) (bes
 }
 
 // longestWait returns the wait of an incident's example, if that message got through on one of some lanes.
-func longestWait(h *workload.History, in *result.Incident, lanes []lane) []verdict.Ending {
+func longestWait(h *workload.History, in *result.Incident, lanes []lane) []checker.Ending {
 	id, known := sample.Message(h, in.Example)
 	if !known || h.Send(id).Outcome() != models.Acked {
 		return nil
 	}
 	send, k := h.Send(id), lanes[0]
 	if slices.Contains(lanes, lane{Client: int(id.Producer()), Part: send.FirstPart()}) {
-		return []verdict.Ending{{From: send.Due, To: send.Done, Ack: id}}
+		return []checker.Ending{{From: send.Due, To: send.Done, Ack: id}}
 	}
 	if !k.Read || h.Received(k.Client, id) == 0 {
 		return nil
@@ -53,12 +53,12 @@ func longestWait(h *workload.History, in *result.Incident, lanes []lane) []verdi
 	if !slices.Contains(lanes, k) {
 		return nil
 	}
-	return []verdict.Ending{{From: h.Deliverable(id), To: h.Deliveries[i].At, Read: true, Delivery: i}}
+	return []checker.Ending{{From: h.Deliverable(id), To: h.Deliveries[i].At, Read: true, Delivery: i}}
 }
 
 // service is how one lane was served during downtime.
 type service struct {
-	gaps    []verdict.Ending // the long ones between its successes
+	gaps    []checker.Ending // the long ones between its successes
 	resumed sim.Time         // the end of the last gap through which a message waited
 	last    sim.Time         // its last success
 }
@@ -70,7 +70,7 @@ func gaps(ev *sample.Evidence, in *result.Incident, lanes []lane) []service {
 	}
 	from, to := period(in)
 	all := slices.Repeat([]service{{last: from}}, len(lanes))
-	note := func(client int, part uint32, since sim.Time, e verdict.Ending) {
+	note := func(client int, part uint32, since sim.Time, e checker.Ending) {
 		for _, i := range byClient[client] {
 			if lanes[i].Part != part && part != workload.NoPart {
 				continue
@@ -89,14 +89,14 @@ func gaps(ev *sample.Evidence, in *result.Incident, lanes []lane) []service {
 		first, end := sample.Between(h.Acked, func(id sim.MsgID) sim.Time { return h.Send(id).Done }, from, to+sample.Resolution)
 		for _, id := range h.Acked[first:end] {
 			send := h.Send(id)
-			note(int(id.Producer()), send.FirstPart(), send.Due, verdict.Ending{To: send.Done, Ack: id})
+			note(int(id.Producer()), send.FirstPart(), send.Due, checker.Ending{To: send.Done, Ack: id})
 		}
 		return all
 	}
 	for group := range byClient { //mqsim:unordered each sets its own lanes
 		for i := range ev.Index().Deliveries(group, from, to+sample.Resolution) {
 			if d := &h.Deliveries[i]; d.Flags&workload.First != 0 && h.Send(d.ID) != nil {
-				note(group, d.Part, h.Deliverable(d.ID), verdict.Ending{To: d.At, Read: true, Delivery: i})
+				note(group, d.Part, h.Deliverable(d.ID), checker.Ending{To: d.At, Read: true, Delivery: i})
 			}
 		}
 	}

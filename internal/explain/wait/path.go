@@ -16,7 +16,7 @@ const retryLag = 6 * sim.Second / 5
 // Stretch is a part of a critical path, or a timer that expired at To.
 type Stretch struct {
 	From, To sim.Time
-	End      causes.End
+	End      criticalpath.End
 	// Host is where the wait was; empty for the network. Client says that it is a producer or a consumer.
 	Host   string
 	Client bool
@@ -53,17 +53,19 @@ func (t Stretch) endsWith(x span) bool {
 func (t Stretch) isAbout(x span) bool { return x.Host != "" && slices.Contains(t.Subjects, x.Host) }
 
 // isRepair reports whether the stretch ends because a failure does.
-func (t Stretch) isRepair() bool { return t.End == causes.Recovery || t.End == causes.Start }
+func (t Stretch) isRepair() bool {
+	return t.End == criticalpath.Recovery || t.End == criticalpath.Start
+}
 
 // isClientTimer reports whether the stretch ends with a timer of a client.
 func (t Stretch) isClientTimer() bool {
-	return t.Client && (t.End == causes.Deadline || t.End == causes.Interval)
+	return t.Client && (t.End == criticalpath.Deadline || t.End == criticalpath.Interval)
 }
 
 // after joins a retransmission or a periodic check of a host with the end of a fault, without which it would have changed nothing.
 func (t Stretch) after(repair Stretch, host string) Stretch {
 	switch {
-	case t.End != causes.Interval || t.Client:
+	case t.End != criticalpath.Interval || t.Client:
 	case t.Host == "":
 		repair.To, repair.Text = t.To, i18n.Textf("%s and TCP retransmits", repair.Text)
 		return repair
@@ -76,7 +78,7 @@ func (t Stretch) after(repair Stretch, host string) Stretch {
 // ending returns the longest stretch that ends with a span and can have ended it, or nil.
 func ending(path []Stretch, x span) (last *Stretch) {
 	for i, t := range path {
-		if i > 0 && path[i-1].End == causes.Recovery && x.From < path[i-1].To-retryLag {
+		if i > 0 && path[i-1].End == criticalpath.Recovery && x.From < path[i-1].To-retryLag {
 			t = t.after(path[i-1], x.Host)
 		}
 		brief := x.Overlap(t.From, t.To) < retryLag && !t.takesMostOf(x)
@@ -95,7 +97,7 @@ func ending(path []Stretch, x span) (last *Stretch) {
 func passing(path []Stretch, x span) *Stretch {
 	for i, t := range path {
 		named := t.isAbout(x) || slices.ContainsFunc(x.Hosts(), func(host string) bool { return slices.Contains(t.Subjects, host) })
-		if (t.End == causes.Deadline || named) && t.takesMostOf(x) && t.To > x.To+retryLag {
+		if (t.End == criticalpath.Deadline || named) && t.takesMostOf(x) && t.To > x.To+retryLag {
 			return &path[i]
 		}
 	}
@@ -107,7 +109,7 @@ func (t *Stretch) Clause() i18n.Text {
 	switch {
 	case t == nil:
 		return i18n.Text{}
-	case t.End == causes.Recovery || t.End == causes.Intervene:
+	case t.End == criticalpath.Recovery || t.End == criticalpath.Intervene:
 		return i18n.Textf("this lasts %s", t.Text)
 	case t.Setting != "":
 		return i18n.Textf("this lasted %s, with %s", t.Text, t.Timer+"="+t.Value)

@@ -25,7 +25,7 @@ func Pause(ev *sample.Evidence, from, to sim.Time, path []Stretch) []sample.Span
 	whole := span{From: from, To: to}
 	guessed := slices.ContainsFunc(spans, func(x span) bool { return is(x.Cause, forecast) })
 	for _, t := range path {
-		if t.takesMostOf(whole) && (len(spans) == 0 || (guessed && t.End == causes.Stop)) { // a pause can be over before the next sample
+		if t.takesMostOf(whole) && (len(spans) == 0 || (guessed && t.End == criticalpath.Stop)) { // a pause can be over before the next sample
 			whole.Cause = onPath.On(t.Host, t.Text)
 			return []span{whole}
 		}

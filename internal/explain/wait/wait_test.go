@@ -48,36 +48,36 @@ func show(spans ...span) string {
 }
 
 func TestDecide(t *testing.T) {
-	path := func(end causes.End, host, timer string, to sim.Time) []Stretch {
+	path := func(end criticalpath.End, host, timer string, to sim.Time) []Stretch {
 		return []Stretch{{
 			To: to * s, End: end, Host: host, Client: host == "p0", Subjects: []string{"b1"}, Timer: timer, Setting: timer,
 			Text: i18n.Raw("until X"), Worded: true,
 		}}
 	}
 	ten := func(c blocker.Cause) []span { return []span{during(c, 0, 10)} }
-	heartbeat := path(causes.Interval, "p0", "heartbeat", 10)
+	heartbeat := path(criticalpath.Interval, "p0", "heartbeat", 10)
 	for name, c := range map[string]struct {
 		Case
 		want  string
 		role  Role
 		until bool
 	}{
-		"the timer is on the path":  {Case{Spans: ten(session), Path: path(causes.Deadline, "b2", "session", 10)}, "0-10 session", Decisive, false},
-		"another timer is":          {Case{Spans: ten(session), Path: path(causes.Deadline, "b2", "lag", 10)}, "0-10 session", Incidental, true},
-		"the fault ends first":      {Case{Spans: ten(session), Path: path(causes.Recovery, "", "", 10)}, "0-10 session", Unexpired, true},
+		"the timer is on the path":  {Case{Spans: ten(session), Path: path(criticalpath.Deadline, "b2", "session", 10)}, "0-10 session", Decisive, false},
+		"another timer is":          {Case{Spans: ten(session), Path: path(criticalpath.Deadline, "b2", "lag", 10)}, "0-10 session", Incidental, true},
+		"the fault ends first":      {Case{Spans: ten(session), Path: path(criticalpath.Recovery, "", "", 10)}, "0-10 session", Unexpired, true},
 		"the timer never expired":   {Case{Spans: ten(session)}, "0-10 session", Incidental, false},
 		"the run ends first":        {Case{Spans: ten(session), Open: true}, "0-10 session", Decisive, false},
 		"a client ends no election": {Case{Spans: ten(election), Path: heartbeat}, "0-10 election", Decisive, false},
 		"a request outlasts the failover": {
-			Case{Spans: append(ten(session), during(request, 10, 30)), Path: path(causes.Deadline, "p0", "request", 30)}, "0-10 session", Outlasted, false,
+			Case{Spans: append(ten(session), during(request, 10, 30)), Path: path(criticalpath.Deadline, "p0", "request", 30)}, "0-10 session", Outlasted, false,
 		},
 		"a restart is quicker than the election": {
-			Case{Spans: ten(election), Path: path(causes.Start, "b1", "", 10)}, "0-10 the messages had to wait until X", Decisive, false,
+			Case{Spans: ten(election), Path: path(criticalpath.Start, "b1", "", 10)}, "0-10 the messages had to wait until X", Decisive, false,
 		},
 		"a forecast is refuted": {Case{Spans: ten(poll), Path: heartbeat}, "0-10 the messages had to wait until X", Decisive, false},
-		"a forecast comes true": {Case{Spans: ten(poll), Path: heartbeat, Expired: path(causes.Interval, "p0", "poll", 10)}, "0-10 poll", Decisive, false},
+		"a forecast comes true": {Case{Spans: ten(poll), Path: heartbeat, Expired: path(criticalpath.Interval, "p0", "poll", 10)}, "0-10 poll", Decisive, false},
 		"only the path knows":   {Case{Spans: ten(none), Path: heartbeat}, "0-10 the messages had to wait until X", Decisive, false},
-		"it covers too little":  {Case{Spans: ten(none), Path: path(causes.Deadline, "b2", "lag", 3)}, "0-10 mqsim cannot tell", Decisive, false},
+		"it covers too little":  {Case{Spans: ten(none), Path: path(criticalpath.Deadline, "b2", "lag", 3)}, "0-10 mqsim cannot tell", Decisive, false},
 		"a detour":              {Case{Spans: ten(none), Detour: during(cause("retry", blocker.Redelivery, "", ""), 0, 10)}, "0-10 retry", Decisive, false},
 	} {
 		t.Run(name, func(t *testing.T) {

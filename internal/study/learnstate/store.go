@@ -155,7 +155,7 @@ func write(path string, state practice.State) error {
 	if err != nil {
 		return err
 	}
-	plan := output.Plan{Force: true} // read has recognised the file
+	plan := outfile.Plan{Force: true} // read has recognised the file
 	file, err := plan.File("", path, "")
 	if err != nil {
 		return err

@@ -15,10 +15,10 @@ import (
 // account records what clients sent, were told and were given, by batches: the records of one share their fate. The
 // first record's id stands for all in the world's marks.
 type account struct {
-	n          *gate.Net
+	n          *gateway.Net
 	w          *sim.World
-	readers    *gate.Account
-	clients    map[*gate.Client]*reads
+	readers    *gateway.Account
+	clients    map[*gateway.Client]*reads
 	members    []member
 	makers     []*maker
 	makerOf    map[makerKey]int
@@ -34,7 +34,7 @@ type position struct {
 }
 
 type makerKey struct {
-	client *gate.Client
+	client *gateway.Client
 	stream int
 }
 
@@ -94,11 +94,11 @@ type delivery struct {
 	part      int32
 	offset    int64
 	committed int64 // see account.commits
-	reader    *gate.Reader
+	reader    *gateway.Reader
 }
 
-func newAccount(n *gate.Net) account {
-	return account{n: n, w: n.W, readers: gate.NewAccount(n), clients: map[*gate.Client]*reads{}, makerOf: map[makerKey]int{},
+func newAccount(n *gateway.Net) account {
+	return account{n: n, w: n.W, readers: gateway.NewAccount(n), clients: map[*gateway.Client]*reads{}, makerOf: map[makerKey]int{},
 		open: map[int64]*transaction{}, commits: map[position]int64{}}
 }
 
@@ -108,7 +108,7 @@ func (l *account) now() sim.Time { return l.n.Now() }
 const remembered = 64
 
 // begin notes that a batch came in.
-func (l *account) begin(k *gate.Client, stream int, part int32, b log.Batch, unconfirmed bool, acks int16) shipment {
+func (l *account) begin(k *gateway.Client, stream int, part int32, b log.Batch, unconfirmed bool, acks int16) shipment {
 	at, ok := l.makerOf[makerKey{k, stream}]
 	if !ok {
 		at, l.makerOf[makerKey{k, stream}] = len(l.makers), len(l.makers)
@@ -301,7 +301,7 @@ func (l *account) decide(pid int64, epoch int16, commit bool) {
 
 // deliver notes what a client is given. Records below the offset that it asked for, which a whole batch may hold, are
 // not for its application.
-func (l *account) deliver(to *gate.Conn, tp wire.TopicPartition, refs []sim.Ref) {
+func (l *account) deliver(to *gateway.Conn, tp wire.TopicPartition, refs []sim.Ref) {
 	at := l.reads(to.Client).partitions[tp]
 	if at == nil || at.reader == nil {
 		return
@@ -313,7 +313,7 @@ func (l *account) deliver(to *gate.Conn, tp wire.TopicPartition, refs []sim.Ref)
 				l.n.NoteDelivery()
 				to.NoteDelivered()
 				to.NoteServed(model.Use{TopicPartition: tp, Read: true}) // also by a follower
-				l.n.Charge(gate.DeliveryCost * int64(count))
+				l.n.Charge(gateway.DeliveryCost * int64(count))
 				l.deliveries = append(l.deliveries, delivery{l.now(), first, count, tp.Partition, offset,
 					l.commits[position{at.group, tp}], at.reader})
 			})

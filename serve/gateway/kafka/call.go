@@ -79,23 +79,23 @@ func (c *conn) noteUsage(request kmsg.Request) {
 	switch q := request.(type) {
 	case *kmsg.ProduceRequest:
 		c.g.NoteTimeout("request.timeout.ms", sim.Time(q.TimeoutMillis)*sim.Millisecond)
-		c.NoteRequest(gate.Produce)
+		c.NoteRequest(gateway.Produce)
 	case *kmsg.JoinGroupRequest:
 		c.g.NoteTimeout("session.timeout.ms", sim.Time(q.SessionTimeoutMillis)*sim.Millisecond)
 	case *kmsg.HeartbeatRequest:
-		c.NoteRequest(gate.Heartbeat)
+		c.NoteRequest(gateway.Heartbeat)
 	case *kmsg.ConsumerGroupHeartbeatRequest:
 		const setting = "group.consumer.session.timeout.ms"
 		c.g.NoteTimeout(setting, c.g.c.BrokerConfig(c.broker).Time(models.Broker, setting))
-		c.NoteRequest(gate.Heartbeat)
+		c.NoteRequest(gateway.Heartbeat)
 	case *kmsg.OffsetCommitRequest, *kmsg.TxnOffsetCommitRequest:
-		c.NoteRequest(gate.Commit)
+		c.NoteRequest(gateway.Commit)
 	case *kmsg.InitProducerIDRequest:
 		if q.TransactionalID != nil {
 			c.g.NoteTimeout("transaction.timeout.ms", sim.Time(q.TransactionTimeoutMillis)*sim.Millisecond)
 		}
 	case *kmsg.EndTxnRequest:
-		c.NoteRequest(gate.EndTransaction)
+		c.NoteRequest(gateway.EndTransaction)
 	}
 }
 
@@ -103,7 +103,7 @@ func (c *conn) noteUsage(request kmsg.Request) {
 func (k *call) answer(r kmsg.Response) {
 	k.out = Encode(r, k.version, k.corr)
 	if k.g.legacy && k.g.apis[k.key].revised {
-		k.end(gate.Any)
+		k.end(gateway.Any)
 		return
 	}
 	k.end(fingerprint(k.out))

@@ -14,7 +14,7 @@ func (k *call) endTxn(q *kmsg.EndTxnRequest) {
 	}
 	k.c.ask(m, func(a wire.Response) {
 		x, r := a.(*wire.EndTxnResponse), kmsg.NewPtrEndTxnResponse()
-		if x.Err == wire.None && k.c.ResponseLost(gate.EndTransaction) {
+		if x.Err == wire.None && k.c.ResponseLost(gateway.EndTransaction) {
 			return
 		}
 		r.ErrorCode = k.fenced(x.Err, 2)

@@ -35,7 +35,7 @@ import (
 const maxFrame = 100 << 20
 
 // Framing tells requests apart: each follows its length.
-var Framing = gate.Framing{Head: 4, Rest: func(head []byte) (rest, keep int, err error) {
+var Framing = gateway.Framing{Head: 4, Rest: func(head []byte) (rest, keep int, err error) {
 	n := int(int32(binary.BigEndian.Uint32(head)))
 	if n < 0 || n > maxFrame {
 		err = i18n.Errorf("it declared a request size of %d bytes", n)
@@ -45,7 +45,7 @@ var Framing = gate.Framing{Head: 4, Rest: func(head []byte) (rest, keep int, err
 
 // Gateway is the protocol's side of a session.
 type Gateway struct {
-	*gate.Net
+	*gateway.Net
 	c       *model.Cluster
 	apis    map[kmsg.Key]*api
 	legacy  bool // see gate.Options
@@ -71,10 +71,10 @@ type Gateway struct {
 	credentials map[scramUser]scram.StoredCredentials
 }
 
-var _ gate.Gateway = (*Gateway)(nil)
+var _ gateway.Gateway = (*Gateway)(nil)
 
 // New makes the gateway of a cluster that was told to Admit clients.
-func New(w *sim.World, c *model.Cluster, opt gate.Options, out gate.Sink) *Gateway {
+func New(w *sim.World, c *model.Cluster, opt gateway.Options, out gateway.Sink) *Gateway {
 	g := &Gateway{c: c, apis: offered(c), legacy: opt.Legacy, names: newNames(), creating: map[string]*conn{},
 		trimmed: map[wire.TopicPartition]int64{}, settings: opt.Settings, topicConfigs: map[string]map[string]string{},
 		brokerConfig: map[string]map[string]string{}, rules: map[string]*topicRules{}, protocolTypes: map[string]string{},
@@ -90,11 +90,11 @@ func New(w *sim.World, c *model.Cluster, opt gate.Options, out gate.Sink) *Gatew
 	if !opt.FetchByName {
 		g.offerTopicIDs(g.apis[kmsg.Fetch])
 	}
-	var doors []gate.Door
+	var doors []gateway.Door
 	for _, h := range c.Brokers() {
-		doors = append(doors, gate.Door{Host: h, Port: wire.ClientPort, Bootstrap: true})
+		doors = append(doors, gateway.Door{Host: h, Port: wire.ClientPort, Bootstrap: true})
 	}
-	g.Net = gate.NewNet(w, doors, opt, out, func(c *gate.Conn) gate.Speaker {
+	g.Net = gateway.NewNet(w, doors, opt, out, func(c *gateway.Conn) gateway.Speaker {
 		return &conn{Conn: c, g: g, broker: int32(c.Door) + 1, sessions: map[int32]*fetchSession{}}
 	})
 	g.account = newAccount(g.Net)
@@ -103,7 +103,7 @@ func New(w *sim.World, c *model.Cluster, opt gate.Options, out gate.Sink) *Gatew
 
 // conn is a client's connection to a broker.
 type conn struct {
-	*gate.Conn
+	*gateway.Conn
 	g      *Gateway
 	broker int32 // broker.id
 	login  login
@@ -188,4 +188,4 @@ func (c *conn) look(done func()) {
 }
 
 // at is where the client reaches a broker.
-func (c *conn) at(id int32) gate.Address { return c.Address(int(id) - 1) }
+func (c *conn) at(id int32) gateway.Address { return c.Address(int(id) - 1) }

@@ -38,7 +38,7 @@ func (g *Gateway) History() *workload.History {
 	}
 	l.nameSubscribers()
 	g.used()
-	return l.readers.History(gate.Streams(g.c, g.c.Streams()), g.c.Statuses())
+	return l.readers.History(gateway.Streams(g.c, g.c.Streams()), g.c.Statuses())
 }
 
 // visible reports whether a batch is for applications that wait for commits. The protocol leaves it to the clients to

@@ -23,13 +23,13 @@ func (s subscription) has(topic string) bool {
 
 // member is a client that has asked to join a group, and has not left it.
 type member struct {
-	client *gate.Client
+	client *gateway.Client
 	group  string
 	subscription
 }
 
 // noteJoin notes that a consumer asks to join a group, or repeats its subscription.
-func (g *Gateway) noteJoin(c *gate.Conn, group string, s subscription) {
+func (g *Gateway) noteJoin(c *gateway.Conn, group string, s subscription) {
 	l, m := &g.account, member{c.Client, group, s}
 	l.forgetMember(c.Client, group)
 	l.members = append(l.members, m)
@@ -41,13 +41,13 @@ func (g *Gateway) noteJoin(c *gate.Conn, group string, s subscription) {
 }
 
 // noteLeave notes that a client leaves a group.
-func (g *Gateway) noteLeave(k *gate.Client, group string) {
+func (g *Gateway) noteLeave(k *gateway.Client, group string) {
 	g.account.forgetMember(k, group)
 	g.account.readers.Leave(k, group)
 }
 
 // noteWritten notes that a client writes to a topic. The first time, the members that joined before the topic existed subscribe to it.
-func (g *Gateway) noteWritten(k *gate.Client, topic string) {
+func (g *Gateway) noteWritten(k *gateway.Client, topic string) {
 	if _, again := g.account.makerOf[makerKey{k, g.c.Stream(topic)}]; again {
 		return
 	}
@@ -66,6 +66,6 @@ func (g *Gateway) subscribeMember(m member, topic string) {
 	}
 }
 
-func (l *account) forgetMember(k *gate.Client, group string) {
+func (l *account) forgetMember(k *gateway.Client, group string) {
 	l.members = slices.DeleteFunc(l.members, func(m member) bool { return m.client == k && m.group == group })
 }

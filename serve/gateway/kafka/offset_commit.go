@@ -65,7 +65,7 @@ func (k *call) commitOffsets(request wire.Request, m *wire.OffsetCommitRequest, 
 	k.c.ask(request, func(a wire.Response) {
 		stored = a.(*wire.OffsetCommitResponse)
 		k.g.account.coordinatorResponds(k.c.Conn, m.Group, stored.Parts[0].Err)
-		if stored.Parts[0].Err != wire.None || !k.c.ResponseLost(gate.Commit) {
+		if stored.Parts[0].Err != wire.None || !k.c.ResponseLost(gateway.Commit) {
 			done(next)
 		}
 	})

@@ -134,7 +134,7 @@ func (k *call) admit(tp wire.TopicPartition, records []byte) (log.Batch, wire.Er
 		return b, wire.InvalidRecord
 	case err != nil:
 		return b, wire.CorruptMessage
-	case !g.Reserve(count, int64(count)*gate.MessageCost): // only now is the count known to be true
+	case !g.Reserve(count, int64(count)*gateway.MessageCost): // only now is the count known to be true
 		return b, wire.PolicyViolation
 	}
 	return b, wire.None

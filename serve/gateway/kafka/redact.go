@@ -52,7 +52,7 @@ func (g *Gateway) redactToken(l login, token []byte) []byte {
 		if _, err := trial.Step(string(token)); err == nil {
 			return []byte(credential.Redacted)
 		}
-		return []byte(gate.Refused)
+		return []byte(gateway.Refused)
 	}
 
 	if user, ok := g.checkPlain(token); ok {
@@ -61,7 +61,7 @@ func (g *Gateway) redactToken(l login, token []byte) []byte {
 	if isFirstSCRAMMessage(token) {
 		return token
 	}
-	return []byte(gate.Refused)
+	return []byte(gateway.Refused)
 }
 
 // isFirstSCRAMMessage reports whether a token has only a user's name and a nonce, and no proof (RFC 5802, section 7).

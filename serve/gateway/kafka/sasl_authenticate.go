@@ -20,7 +20,7 @@ func (k *call) saslAuthenticate(q *kmsg.SASLAuthenticateRequest) {
 	} else if token, ok := k.c.authenticate(q.SASLAuthBytes); ok {
 		r.SASLAuthBytes = token
 		if l.done && l.conversation != nil { // the server's signature follows from the password, so no checksum of it is recorded
-			k.c.look(func() { k.answerWith(r, gate.Any) })
+			k.c.look(func() { k.answerWith(r, gateway.Any) })
 			return
 		}
 	} else {

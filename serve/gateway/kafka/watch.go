@@ -11,10 +11,10 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
-var _ gate.Watched = (*Gateway)(nil)
+var _ gateway.Watched = (*Gateway)(nil)
 
 // Work visits what each client does, in order of their coming.
-func (g *Gateway) Work(visit func(gate.Work)) {
+func (g *Gateway) Work(visit func(gateway.Work)) {
 	for _, m := range g.account.makers {
 		waits := sim.Time(-1)
 		for i := len(m.batches) - 1; i >= max(0, len(m.batches)-remembered); i-- {
@@ -22,23 +22,23 @@ func (g *Gateway) Work(visit func(gate.Work)) {
 				waits = m.batches[i].due
 			}
 		}
-		visit(gate.Work{Client: m.client, Writes: true, Stream: m.stream, Waits: waits})
+		visit(gateway.Work{Client: m.client, Writes: true, Stream: m.stream, Waits: waits})
 	}
-	g.eachRead(func(k *gate.Client, tp wire.TopicPartition, stream int, _ int64) {
-		visit(gate.Work{Client: k, Stream: stream, Group: g.account.reading(k, tp).reader.Group, Waits: -1})
+	g.eachRead(func(k *gateway.Client, tp wire.TopicPartition, stream int, _ int64) {
+		visit(gateway.Work{Client: k, Stream: stream, Group: g.account.reading(k, tp).reader.Group, Waits: -1})
 	})
 }
 
 // Positions visits how far each group has read: up to where its clients ask for what follows.
-func (g *Gateway) Positions(visit func(gate.Position)) {
-	g.eachRead(func(k *gate.Client, tp wire.TopicPartition, stream int, next int64) {
-		visit(gate.Position{Group: g.account.reading(k, tp).reader.Group, Stream: stream, Partition: tp.Partition, Next: next})
+func (g *Gateway) Positions(visit func(gateway.Position)) {
+	g.eachRead(func(k *gateway.Client, tp wire.TopicPartition, stream int, next int64) {
+		visit(gateway.Position{Group: g.account.reading(k, tp).reader.Group, Stream: stream, Partition: tp.Partition, Next: next})
 	})
 }
 
 // eachRead visits what clients read.
-func (g *Gateway) eachRead(visit func(k *gate.Client, tp wire.TopicPartition, stream int, next int64)) {
-	clients := slices.SortedFunc(maps.Keys(g.account.clients), func(a, b *gate.Client) int {
+func (g *Gateway) eachRead(visit func(k *gateway.Client, tp wire.TopicPartition, stream int, next int64)) {
+	clients := slices.SortedFunc(maps.Keys(g.account.clients), func(a, b *gateway.Client) int {
 		return cmp.Or(cmp.Compare(a.Came, b.Came), cmp.Compare(a.Name, b.Name))
 	})
 	for _, k := range clients {

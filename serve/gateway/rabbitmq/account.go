@@ -173,21 +173,21 @@ func (g *Gateway) explain(id sim.MsgID, m *history.Message, c *history.Copy) {
 
 // deliver notes that a client is given a message, and returns the number of the delivery, -1 if no client has sent it.
 // The consumers of a queue share its messages; those of a stream choose what they read.
-func (g *Gateway) deliver(k *gate.Client, from *consumer, body sim.Ref, redelivered bool) int {
+func (g *Gateway) deliver(k *gateway.Client, from *consumer, body sim.Ref, redelivered bool) int {
 	stream, part, ok := g.c.Queue(from.queue)
 	id, sent := g.W.Arena.BodyID(body)
 	if !ok || !sent || g.account.Session().Message(id) == nil {
 		return -1
 	}
 	r := g.reader(k, from.queue, stream)
-	g.Charge(gate.DeliveryCost)
+	g.Charge(gateway.DeliveryCost)
 	n := g.account.Give(r, part, -1, id, redelivered)
 	d := &g.account.Session().Deliveries[n]
 	d.Consumer, d.Polled, d.Requested = from.serial, from.polls, r.Kind == history.Standalone
 	return n
 }
 
-func (g *Gateway) reader(k *gate.Client, queue string, stream int) *gate.Reader {
+func (g *Gateway) reader(k *gateway.Client, queue string, stream int) *gateway.Reader {
 	r := g.account.Reader(k, g.subscriber(k, queue), stream)
 	r.Kind = history.Queue
 	if g.c.IsStream(queue) {
@@ -197,7 +197,7 @@ func (g *Gateway) reader(k *gate.Client, queue string, stream int) *gate.Reader 
 }
 
 // subscriber names whom a client's consumer of a queue reads for.
-func (g *Gateway) subscriber(k *gate.Client, queue string) string {
+func (g *Gateway) subscriber(k *gateway.Client, queue string) string {
 	if g.c.IsStream(queue) {
 		return k.Host.Name + " of " + queue
 	}
@@ -206,13 +206,13 @@ func (g *Gateway) subscriber(k *gate.Client, queue string) string {
 
 // subscription is a client that consumes a queue.
 type subscription struct {
-	client *gate.Client
+	client *gateway.Client
 	queue  string
 }
 
 // consuming changes the number of a client's consumers of a queue. Without any, the client is owed nothing more, even
 // if other connections with the same name stay open.
-func (g *Gateway) consuming(k *gate.Client, queue string, change int) {
+func (g *Gateway) consuming(k *gateway.Client, queue string, change int) {
 	s := subscription{k, queue}
 	g.account.NoteRead(nil, g.subscriber(k, queue), queue) // a consumer that comes or goes on purpose ends an interruption
 	g.c.NoteInterrupted(k.Host, queue, false)
@@ -231,7 +231,7 @@ type queueState struct {
 
 	consumers []*consumer
 	bindings  []tables.Binding // that clients have made
-	binder    *gate.Client     // who made the last one
+	binder    *gateway.Client  // who made the last one
 	// dismissed: a client has asked for the queue to be deleted, or has left in good order a queue that goes with it.
 	dismissed bool
 	vanished  bool       // its bindings were last severed because a node lacked it
@@ -375,7 +375,7 @@ func (g *Gateway) History() *workload.History {
 		s.Stored = append(s.Stored, history.Stored{Stream: stream, Part: partition, Offset: offset, ID: id, Intact: ok})
 	})
 	g.habits.tell(g)
-	return g.account.History(gate.Streams(g.c, g.c.Streams()), g.c.Statuses())
+	return g.account.History(gateway.Streams(g.c, g.c.Streams()), g.c.Statuses())
 }
 
 // Audit enters what a fresh reader would be given.

@@ -73,7 +73,7 @@ func (s *bindings) forgetQueue(queue string) {
 
 // bind notes a binding. If a new one is like that of a removed queue which was temporary or this client's, the subscriber has returned
 // under a new name.
-func (g *Gateway) bind(by *gate.Client, fresh tables.Binding) {
+func (g *Gateway) bind(by *gateway.Client, fresh tables.Binding) {
 	bound := g.queue(fresh.Queue)
 	bound.binder = by
 	if slices.Contains(bound.bindings, fresh) {

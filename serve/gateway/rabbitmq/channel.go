@@ -186,7 +186,7 @@ func (ch *channel) request(q *request) {
 		ch.pub = m
 		return
 	case *wire.Ack:
-		ch.c.NoteRequest(gate.Ack)
+		ch.c.NoteRequest(gateway.Ack)
 		ch.settling = q.id
 		ch.settle(m.Tag, m.Multiple, false)
 		a := ch.g.pool.Ack.Get()
@@ -428,12 +428,12 @@ func (ch *channel) publish() {
 		props = g.pool.Prioritised(headers, ttl, priority)
 	}
 	size := sim.SealSize + 4 + len(in.props.append(nil)) + int(in.size)
-	if !g.Reserve(1, int64(size+2*len(in.props[propHeaders])+gate.MessageCost+copyCost*len(g.Doors()))) {
+	if !g.Reserve(1, int64(size+2*len(in.props[propHeaders])+gateway.MessageCost+copyCost*len(g.Doors()))) {
 		ch.fail(resourceError, "the session has reached its memory limit (mqsim serve --memory)", basicPublish)
 		return
 	}
 	ref, body := g.W.Arena.Alloc(size)
-	ch.c.NoteRequest(gate.Produce)
+	ch.c.NoteRequest(gateway.Produce)
 	pub := g.pool.Publish.Get()
 	pub.Chan, pub.Mandatory, pub.Body, pub.Header = m.Chan, m.Mandatory, ref, g.pool.Header(m.Exch, m.Key, mode, props)
 	p := publish{reply: m.Exch == "" && wire.IsReplyKey(m.Key)}

@@ -16,7 +16,7 @@ import (
 
 // conn is a client's connection to a node.
 type conn struct {
-	*gate.Conn
+	*gateway.Conn
 	g        *Gateway
 	channels map[uint16]*channel
 	frameMax int
@@ -278,13 +278,13 @@ func (c *conn) Hear(m any) {
 	case *wire.ConnectionTune:
 		c.tell(binary.BigEndian.AppendUint16(binary.BigEndian.AppendUint32(binary.BigEndian.AppendUint16(method(nil, 10, 30), channelMax), frameMax), m.Heartbeat), 10<<16|30)
 	case *wire.Heartbeat:
-		c.Answer(appendFrame(nil, frameHeartbeat, 0, func(b []byte) []byte { return b }), gate.Aside)
+		c.Answer(appendFrame(nil, frameHeartbeat, 0, func(b []byte) []byte { return b }), gateway.Aside)
 	case *wire.Window:
 		c.unread -= m.Bytes
 		c.Pump()
 	case *wire.ConnectionBlocked, *wire.ConnectionUnblocked:
 		if !c.deaf {
-			c.Answer(appendFrame(nil, frameMethod, 0, func(b []byte) []byte { return appendMethod(b, m.(wire.Method)) }), gate.Aside)
+			c.Answer(appendFrame(nil, frameMethod, 0, func(b []byte) []byte { return appendMethod(b, m.(wire.Method)) }), gateway.Aside)
 		}
 	case *wire.ConnectionClose:
 		by := id(0)

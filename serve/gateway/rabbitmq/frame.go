@@ -29,7 +29,7 @@ const frameMax = 131072
 var greeting = []byte{'A', 'M', 'Q', 'P', 0, 0, 9, 1}
 
 // Framing tells frames apart. Of one that is too large only the head is kept: the gateway answers it, and ends the connection.
-var Framing = gate.Framing{Head: frameHead, Rest: func(head []byte) (rest, keep int, err error) {
+var Framing = gateway.Framing{Head: frameHead, Rest: func(head []byte) (rest, keep int, err error) {
 	if bytes.HasPrefix(head, greeting[:4]) {
 		return len(greeting) - frameHead, frameHead, nil
 	}

@@ -31,11 +31,11 @@ import (
 
 // Gateway is the protocol's side of a session.
 type Gateway struct {
-	*gate.Net
+	*gateway.Net
 	c       *model.Cluster
 	pool    *wire.Pool
 	serial  uint32 // of the last channel or consumer
-	account *gate.Account
+	account *gateway.Account
 
 	published [][]unique.Handle[publishing] // by producer and sequence number
 	routes    map[route]string              // the first queue of the last message
@@ -43,7 +43,7 @@ type Gateway struct {
 	reading   map[subscription]int // how many consumers a client has for a subscriber
 	bindings  bindings
 	habits    habits
-	opt       gate.Options
+	opt       gateway.Options
 	attempts  map[attempt]int64 // redeliveries so far of the unsettled messages of quorum queues
 
 	defaultTypes map[vhost]string // the type of queues that name none
@@ -57,23 +57,23 @@ func (g *Gateway) nextSerial() uint32 {
 	return g.serial
 }
 
-var _ gate.Gateway = (*Gateway)(nil)
+var _ gateway.Gateway = (*Gateway)(nil)
 
 // New makes the gateway of a cluster that was told to Admit clients.
-func New(w *sim.World, c *model.Cluster, opt gate.Options, out gate.Sink) *Gateway {
+func New(w *sim.World, c *model.Cluster, opt gateway.Options, out gateway.Sink) *Gateway {
 	g := &Gateway{c: c, opt: opt, attempts: map[attempt]int64{}, pool: c.Pool(), habits: newHabits(),
 		routes: map[route]string{}, queues: map[string]*queueState{}, reading: map[subscription]int{}}
 	c.Observe(g.observe)
-	var doors []gate.Door
+	var doors []gateway.Door
 	for _, h := range c.Servers() {
-		doors = append(doors, gate.Door{Host: h, Port: wire.ClientPort, Bootstrap: true})
+		doors = append(doors, gateway.Door{Host: h, Port: wire.ClientPort, Bootstrap: true})
 	}
-	g.Net = gate.NewNet(w, doors, opt, out, func(c *gate.Conn) gate.Speaker {
+	g.Net = gateway.NewNet(w, doors, opt, out, func(c *gateway.Conn) gateway.Speaker {
 		return &conn{Conn: c, g: g, channels: map[uint16]*channel{}, frameMax: frameMax, vhost: "/"}
 	})
 	g.bindings.exchanges, g.bindings.standing = map[string]tables.Exchange{}, map[string]bool{}
 	g.Patient = true
-	g.account = gate.NewAccount(g.Net)
+	g.account = gateway.NewAccount(g.Net)
 	g.account.ApplicationReconnects = true
 	g.account.Session().Replies = map[int32]bool{}
 	return g

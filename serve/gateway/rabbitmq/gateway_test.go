@@ -57,7 +57,7 @@ func startOn(t *testing.T, scenario string, d *Definitions) (*session, error) {
 		return nil, err
 	}
 	s.live = live
-	s.g = New(live.World(), live.Cluster().(*model.Cluster), gate.Options{Log: func(line string) { s.log = append(s.log, line) }}, s)
+	s.g = New(live.World(), live.Cluster().(*model.Cluster), gateway.Options{Log: func(line string) { s.log = append(s.log, line) }}, s)
 	s.g.Adopt(d)
 	s.g.Begin(1_700_000_000_000)
 	return s, nil

@@ -34,7 +34,7 @@ func (g *Gateway) Redact(_ uint32, b []byte) []byte {
 // redactResponse returns a response to a SASL mechanism that has the same outcome in a replay.
 func (g *Gateway) redactResponse(mechanism string, response []byte) string {
 	user, password := login(mechanism, response)
-	outcome := gate.Refused
+	outcome := gateway.Refused
 	if g.accepts(user, password) {
 		outcome = credential.Redacted
 	}

@@ -86,7 +86,7 @@ func (s *session) verdict() (*result.Result, *history.Report) {
 	h := s.g.History()
 	h.Close(s.live.Now())
 	s.g.Audit(h)
-	j := verdict.Judge(&verdict.Input{History: h, Duration: s.live.Now(), Ended: s.live.Now(), SLO: sim.Second,
+	j := checker.Judge(&checker.Input{History: h, Duration: s.live.Now(), Ended: s.live.Now(), SLO: sim.Second,
 		OutageThreshold: sim.Second, Promises: s.live.Cluster().Promises()})
 	r := &result.Result{}
 	j.Fill(r)

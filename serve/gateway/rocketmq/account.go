@@ -20,7 +20,7 @@ import (
 // account knows which requests carry the same message, by its UNIQ_KEY, and what an application has seen of those that its
 // library was given.
 type account struct {
-	*gate.Account
+	*gateway.Account
 	g     *Gateway
 	keys  map[string]*message
 	kinds map[int]*kinds // by stream
@@ -51,7 +51,7 @@ type message struct {
 type kinds struct{ oneWay, noWait, transactions bool }
 
 func newAccount(g *Gateway) *account {
-	l := &account{Account: gate.NewAccount(g.Net), g: g, keys: map[string]*message{}, kinds: map[int]*kinds{},
+	l := &account{Account: gateway.NewAccount(g.Net), g: g, keys: map[string]*message{}, kinds: map[int]*kinds{},
 		sent: map[sim.MsgID]*message{}, queues: map[place]*progress{}, receipts: map[receipt]sim.MsgID{},
 		acked: map[claim]bool{}, deletions: map[deletion]sim.Time{}, unrouted: map[string]bool{}}
 	l.Wants = l.wants
@@ -269,7 +269,7 @@ func (g *Gateway) History() *workload.History {
 			s.Stored = append(s.Stored, history.Stored{Stream: stream, Part: partition, Offset: offset, ID: id, Intact: true})
 		})
 	})
-	return g.account.History(gate.Streams(g.c, g.c.Streams()), g.c.Statuses())
+	return g.account.History(gateway.Streams(g.c, g.c.Streams()), g.c.Statuses())
 }
 
 // used tells the cluster about the clients of a stream.

@@ -16,7 +16,7 @@ import (
 const maxFrame = 16 << 20
 
 // Framing tells commands apart: four bytes say how long one is (NettyDecoder).
-var Framing = gate.Framing{Head: 4, Rest: func(head []byte) (rest, keep int, err error) {
+var Framing = gateway.Framing{Head: 4, Rest: func(head []byte) (rest, keep int, err error) {
 	n := binary.BigEndian.Uint32(head)
 	switch {
 	case string(head) == "PRI ":

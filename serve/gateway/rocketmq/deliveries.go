@@ -155,7 +155,7 @@ func (l *account) deliver(c *conn, at place, topic string, s *subscription, cur 
 	if n < 0 {
 		return -1
 	}
-	l.g.Charge(gate.DeliveryCost)
+	l.g.Charge(gateway.DeliveryCost)
 	c.NoteDelivered()
 	p := l.progress(at)
 	reset := offset >= p.from && offset < p.again

@@ -35,9 +35,9 @@ import (
 
 // Gateway is the protocol's side of a session.
 type Gateway struct {
-	*gate.Net
+	*gateway.Net
 	c       *model.Cluster
-	opt     gate.Options
+	opt     gateway.Options
 	names   names
 	account *account
 	five    bool // the version is 5.0 or later
@@ -56,18 +56,18 @@ type Gateway struct {
 }
 
 // New makes the gateway of a cluster that was told to Admit clients. Its doors are the name servers, then the brokers.
-func New(w *sim.World, c *model.Cluster, opt gate.Options, out gate.Sink) *Gateway {
+func New(w *sim.World, c *model.Cluster, opt gateway.Options, out gateway.Sink) *Gateway {
 	g := &Gateway{c: c, opt: opt, names: newNames(), five: c.AtLeast("5.0"), strict: c.AtLeast("5.3") && !opt.Legacy,
 		groups: map[string]*group{}, compiled: map[selector]*subscription{}, resets: map[place]int64{},
 		attributes: map[[2]string]map[string]string{}, kv: map[namespace]map[string]string{}}
-	var doors []gate.Door
+	var doors []gateway.Door
 	for _, h := range c.NameServers() {
-		doors = append(doors, gate.Door{Host: h, Port: wire.NamesrvPort, Bootstrap: true})
+		doors = append(doors, gateway.Door{Host: h, Port: wire.NamesrvPort, Bootstrap: true})
 	}
 	for _, h := range c.Brokers() {
-		doors = append(doors, gate.Door{Host: h, Port: wire.ClientPort})
+		doors = append(doors, gateway.Door{Host: h, Port: wire.ClientPort})
 	}
-	g.Net = gate.NewNet(w, doors, opt, out, g.speak)
+	g.Net = gateway.NewNet(w, doors, opt, out, g.speak)
 	g.account, g.rates = newAccount(g), make([]meters, len(doors))
 	for range doors {
 		g.switches = append(g.switches, newSwitches(opt.Settings))
@@ -89,21 +89,21 @@ func (g *Gateway) brokerName(group string) string {
 
 const brokerPrefix = "broker-"
 
-var _ gate.Gateway = (*Gateway)(nil)
+var _ gateway.Gateway = (*Gateway)(nil)
 
 // addressOf is where the client reaches a server.
-func (c *conn) addressOf(host string) gate.Address {
+func (c *conn) addressOf(host string) gateway.Address {
 	for i, d := range c.g.Doors() {
 		if d.Host.Name == host {
 			return c.Address(i)
 		}
 	}
-	return gate.Address{}
+	return gateway.Address{}
 }
 
 // conn is a connection of a client to a name server or a broker.
 type conn struct {
-	*gate.Conn
+	*gateway.Conn
 	g       *Gateway
 	host    *sim.Host                // of the server
 	names   bool                     // it is a name server
@@ -118,7 +118,7 @@ type conn struct {
 	greeting *heartbeatData // the last one; nil: none
 }
 
-func (g *Gateway) speak(k *gate.Conn) gate.Speaker {
+func (g *Gateway) speak(k *gateway.Conn) gateway.Speaker {
 	h := g.Doors()[k.Door].Host
 	return &conn{Conn: k, g: g, host: h, names: k.Door < len(g.c.NameServers()), brokers: g.c.Group(h),
 		asked: map[int32]func(wire.Response){}, relayed: map[int32]func(*command){}}

@@ -95,7 +95,7 @@ func (c *conn) brokerData(b *wire.BrokerData) brokerData {
 	return out
 }
 
-func hostPort(at gate.Address) string { return at.Host + ":" + strconv.Itoa(int(at.Port)) }
+func hostPort(at gateway.Address) string { return at.Host + ":" + strconv.Itoa(int(at.Port)) }
 
 // clusterInfo is what mqadmin clusterList shows, and how tools find the brokers.
 func (k *call) clusterInfo() {

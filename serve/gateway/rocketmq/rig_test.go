@@ -50,10 +50,10 @@ func newRig(t testing.TB, version string, groups int) *rig {
 	live, err := runner.OpenLive(runner.LiveOptions{Scenario: sc, System: "rocketmq", Seed: 1, Bare: true, Again: func(*runner.Live) error { return nil }})
 	require.NoError(t, err)
 	r := &rig{t: t, live: live, seen: map[uint32][]*command{}, gone: map[uint32]bool{}}
-	r.g = New(live.World(), live.Cluster().(*model.Cluster), gate.Options{Settings: map[string]string{"broker.enablePropertyFilter": "true"}, Log: func(line string) { r.said = append(r.said, line) }}, r)
-	var at []gate.Address
+	r.g = New(live.World(), live.Cluster().(*model.Cluster), gateway.Options{Settings: map[string]string{"broker.enablePropertyFilter": "true"}, Log: func(line string) { r.said = append(r.said, line) }}, r)
+	var at []gateway.Address
 	for i := range r.g.Doors() {
-		at = append(at, gate.Address{Host: "127.0.0.1", Port: int32(9876 + i)})
+		at = append(at, gateway.Address{Host: "127.0.0.1", Port: int32(9876 + i)})
 	}
 	r.g.Reach(at)
 	r.g.Begin(firstClient)

@@ -49,7 +49,7 @@ const sysFlags = 0x703
 
 // send stores a message or a batch as it was encoded.
 func (k *call) send() {
-	k.c.NoteRequest(gate.Produce)
+	k.c.NoteRequest(gateway.Produce)
 	q, f := k.q, sendFields(k.q)
 	topic, reply := q.text(f.topic), q.code == sendReplyMessage || q.code == sendReplyMessageV2
 	batch := q.code == sendBatchMessage || (q.on(f.batch) && !reply)
@@ -163,7 +163,7 @@ func (k *call) admit(topic string, messages []batchMessage, batch bool, properti
 		k.refuse(wire.SystemError, "the message has no body")
 	case g.five && cancels:
 		k.unsupported("TIMER_DEL_UNIQKEY")
-	case !g.Reserve(len(messages), int64(size+len(messages)*(gate.MessageCost+recordCost))):
+	case !g.Reserve(len(messages), int64(size+len(messages)*(gateway.MessageCost+recordCost))):
 		k.refuse(wire.MessageIllegal, "the session has reached its memory limit (mqsim serve --memory)")
 	default:
 		if !g.five && broker.Timed(properties) {

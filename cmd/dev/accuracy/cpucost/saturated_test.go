@@ -46,11 +46,11 @@ func (r remainder) derive(t *testing.T, costs map[string]float64) (boots []float
 // loadSaturated returns the load max of a setup, with the times that the machine of the regressions would take. The busiest broker
 // is the leader. The followers are the others together, and the brokers all together.
 func loadSaturated(t *testing.T, setup string) (windows []Window) {
-	all, err := Read[throughput.Measurement](repo.Path("cmd/dev/accuracy/rates/testdata/real/" + setup + ".jsonl"))
+	all, err := Read[rates.Measurement](repo.Path("cmd/dev/accuracy/rates/testdata/real/" + setup + ".jsonl"))
 	require.NoError(t, err)
 
-	l := throughput.FindLoad("max")
-	for _, m := range slices.DeleteFunc(all, func(m throughput.Measurement) bool { return m.Load != l.Name }) {
+	l := rates.FindLoad("max")
+	for _, m := range slices.DeleteFunc(all, func(m rates.Measurement) bool { return m.Load != l.Name }) {
 		w := Window{Shape: Shape{Size: l.Size}, Counts: m.Counts, CPU: map[string]map[string]int64{}}
 		add := func(role, host string) {
 			if w.CPU[role] == nil {

@@ -18,7 +18,7 @@ func TestCampaignResumes(t *testing.T) {
 	var ran []string
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
-	c := campaign{store: t.TempDir(), logs: t.TempDir(), options: verify.Options{Seeds: []uint64{1}, Cache: dist.Cache(t.TempDir())}}
+	c := campaign{store: t.TempDir(), logs: t.TempDir(), options: verify.Options{Seeds: []uint64{1}, Cache: install.Cache(t.TempDir())}}
 	c.run = func(ctx context.Context, p *verify.Plan) (*verify.Report, error) {
 		ran = append(ran, p.Report().Scenario)
 		if len(ran) == 2 {

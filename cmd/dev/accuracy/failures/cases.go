@@ -149,8 +149,8 @@ func (c *realCase) planScenario(file string, text []byte) error {
 		return err
 	}
 
-	home := dist.Distribution{Model: c.stored.Model, Version: c.stored.Version}
-	c.plan, problems = verify.NewPlan(sc, verify.Options{Systems: systems, Homes: []dist.Distribution{home}, Seeds: verify.DefaultSeeds()})
+	home := install.Distribution{Model: c.stored.Model, Version: c.stored.Version}
+	c.plan, problems = verify.NewPlan(sc, verify.Options{Systems: systems, Homes: []install.Distribution{home}, Seeds: verify.DefaultSeeds()})
 	if c.plan != nil && c.report.Speed > 0 {
 		c.plan.Machine = c.report.Machine
 	}

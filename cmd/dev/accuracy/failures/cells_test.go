@@ -30,7 +30,7 @@ func TestCells(t *testing.T) {
 		t.Run(c.name(), func(t *testing.T) {
 			t.Parallel()
 			ran := c.runs[0].Systems[0]
-			plan, err := c.plan(verify.Options{Homes: []dist.Distribution{{Model: ran.Model, Version: ran.Version}}})
+			plan, err := c.plan(verify.Options{Homes: []install.Distribution{{Model: ran.Model, Version: ran.Version}}})
 			require.NoError(t, err)
 			for _, r := range c.runs {
 				require.Equal(t, r.Systems[0].Digest, plan.Report().Systems[0].Digest, "the case has changed, so its real runs no longer apply")
@@ -55,7 +55,7 @@ func TestCellsResumeAndRepeatOnlyWhatIsInDoubt(t *testing.T) {
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
 
-	c := campaign{store: t.TempDir(), logs: t.TempDir(), options: verify.Options{Seeds: []uint64{1}, Cache: dist.Cache(t.TempDir())}}
+	c := campaign{store: t.TempDir(), logs: t.TempDir(), options: verify.Options{Seeds: []uint64{1}, Cache: install.Cache(t.TempDir())}}
 	c.run = func(ctx context.Context, p *verify.Plan) (*verify.Report, error) {
 		r := p.Report()
 		s := r.Systems[0]

@@ -16,7 +16,7 @@ func TestRandomScenariosCanRunForReal(t *testing.T) {
 	for seed := range uint64(testflag.Size(126, 216)) {
 		text := drawScenario(seed+1, 0)
 		require.Equal(t, text, drawScenario(seed+1, 0))
-		p, err := planText(text, verify.Options{Cache: dist.Cache(t.TempDir())})
+		p, err := planText(text, verify.Options{Cache: install.Cache(t.TempDir())})
 		require.NoError(t, err)
 		system := p.Report().Systems[0]
 		require.Empty(t, system.Withheld, text)
@@ -31,7 +31,7 @@ func TestAThirdOfRandomScenariosPredictALoss(t *testing.T) {
 	const sample = 36
 	lossy := map[string]int{}
 	for seed := range uint64(sample) {
-		_, p, err := drawValid(t.Context(), seed+1, verify.Options{Cache: dist.Cache(t.TempDir()), Seeds: []uint64{1}})
+		_, p, err := drawValid(t.Context(), seed+1, verify.Options{Cache: install.Cache(t.TempDir()), Seeds: []uint64{1}})
 		require.NoError(t, err)
 		if p.Runs[0].Metrics["lost"] > 0 {
 			lossy[p.Runs[0].Model]++
@@ -59,7 +59,7 @@ func TestAThirdOfNewScenariosTestRecovery(t *testing.T) {
 	const round = 18 // each mode once
 	behind, repeated := 0, 0
 	for seed := range uint64(round) {
-		text, _, err := drawValid(t.Context(), firstRecoverySeed+seed, verify.Options{Cache: dist.Cache(t.TempDir()), Seeds: []uint64{1}})
+		text, _, err := drawValid(t.Context(), firstRecoverySeed+seed, verify.Options{Cache: install.Cache(t.TempDir()), Seeds: []uint64{1}})
 		require.NoError(t, err)
 		behind += strings.Count(text, "selector: brokers, mode: all")
 		repeated += strings.Count(text, "action: kill, selector: primary") / 3

@@ -93,7 +93,7 @@ func storedRuns(seedList string) ([]*realCase, error) {
 
 // newCampaign returns a campaign on real brokers that stores its runs in a directory.
 func newCampaign(dir string) (*campaign, error) {
-	cache, err := dist.UserCache()
+	cache, err := install.UserCache()
 	if err != nil {
 		return nil, err
 	}

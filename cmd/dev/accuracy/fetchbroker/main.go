@@ -15,7 +15,7 @@ func main() {
 	if len(os.Args) != 3 {
 		log.Fatal("usage: fetchbroker kafka|rocketmq|rabbitmq VERSION")
 	}
-	cache, err := dist.UserCache()
+	cache, err := install.UserCache()
 	if err != nil {
 		log.Fatal(err)
 	}

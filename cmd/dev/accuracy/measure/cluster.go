@@ -58,7 +58,7 @@ func describe(ctx context.Context, sc *scenarios.Scenario, dir string) (*cluster
 	servers := slices.Index(simulated.Hosts, product.Operator)
 	simulated.Hosts = append(simulated.Hosts[:servers], product.Operator, producer, consumer)
 
-	cache, err := dist.UserCache()
+	cache, err := install.UserCache()
 	if err != nil {
 		return nil, err
 	}

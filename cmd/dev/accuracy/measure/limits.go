@@ -37,7 +37,7 @@ func (c *cluster) replaceFlushes(ctx context.Context) error {
 	if err := os.WriteFile(filepath.Join(c.Dir, "flush.c"), []byte(c.Files[c.copy("flush.c")]), 0o644); err != nil {
 		return err
 	}
-	return dist.Exec(ctx, c.Dir, "cc", "-O2", "-shared", "-fPIC", "-o", library, "flush.c")
+	return install.Exec(ctx, c.Dir, "cc", "-O2", "-shared", "-fPIC", "-o", library, "flush.c")
 }
 
 // limit sets the brokers' links, in bytes per second or 0 for no limit, and the length of their flushes.

@@ -44,19 +44,19 @@ func measureRates(ctx context.Context, names []string) error {
 }
 
 // storeMeasurement replaces one line of a setup's file at once, so that a later failure loses nothing.
-func storeMeasurement(m throughput.Measurement) error {
-	all, err := cpucost.Read[throughput.Measurement](filepath.Join(*rates, m.Setup+".jsonl"))
+func storeMeasurement(m rates.Measurement) error {
+	all, err := cpucost.Read[rates.Measurement](filepath.Join(*ratesDir, m.Setup+".jsonl"))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
 
-	i := slices.IndexFunc(all, func(o throughput.Measurement) bool { return o.Load == m.Load && o.Boot == m.Boot })
+	i := slices.IndexFunc(all, func(o rates.Measurement) bool { return o.Load == m.Load && o.Boot == m.Boot })
 	if i < 0 {
 		i, all = len(all), append(all, m)
 	}
 	all[i] = m
 
-	return store(*rates, m.Setup, func(out *json.Encoder) (err error) {
+	return store(*ratesDir, m.Setup, func(out *json.Encoder) (err error) {
 		for _, m := range all {
 			err = errors.Join(err, out.Encode(m))
 		}
@@ -66,14 +66,14 @@ func storeMeasurement(m throughput.Measurement) error {
 
 // groupSetups lets setups share a cluster if their servers have the same configuration.
 func groupSetups(ctx context.Context, names []string) (groups [][]*scenarios.System, err error) {
-	setups, err := throughput.SelectSetups(slices.DeleteFunc(slices.Clone(names), func(name string) bool { return name == "rates" })...)
+	setups, err := rates.SelectSetups(slices.DeleteFunc(slices.Clone(names), func(name string) bool { return name == "rates" })...)
 	if err != nil || len(names) == 0 {
 		return nil, err
 	}
 
 	var last *cluster
 	for _, setup := range setups {
-		sc, err := throughput.Loads[0].Build(setup, 1)
+		sc, err := rates.Loads[0].Build(setup, 1)
 		if err != nil {
 			return nil, err
 		}
@@ -96,15 +96,15 @@ func measureBoot(ctx context.Context, setups []*scenarios.System, boot int) erro
 	if err != nil {
 		return err
 	}
-	sc, err := throughput.Loads[0].Build(setups[0], 1)
+	sc, err := rates.Loads[0].Build(setups[0], 1)
 	if err != nil {
 		return err
 	}
 
 	return withCluster(ctx, sc, func(c *cluster) error { return c.replaceFlushes(ctx) }, func(c *cluster) {
 		c.warmUp(setups)
-		for _, l := range throughput.Loads {
-			if (boot > 1 && l.Limit != throughput.Saturation) || (*loads != "" && !slices.Contains(strings.Split(*loads, ","), l.Name)) {
+		for _, l := range rates.Loads {
+			if (boot > 1 && l.Limit != rates.Saturation) || (*loads != "" && !slices.Contains(strings.Split(*loads, ","), l.Name)) {
 				continue
 			}
 
@@ -121,18 +121,18 @@ func measureBoot(ctx context.Context, setups []*scenarios.System, boot int) erro
 
 // warmUp lets the JVMs compile what both saturation and a single sender need. The flushes take no time, so that every setup reaches a high rate.
 func (c *cluster) warmUp(setups []*scenarios.System) {
-	kinds := []throughput.Load{throughput.FindLoad("max"), throughput.FindLoad("one")}
+	kinds := []rates.Load{rates.FindLoad("max"), rates.FindLoad("one")}
 	for i, end := 0, time.Now().Add(scaleWarmUp(warmSeconds[c.System.Model])); time.Now().Before(end) && c.err == nil; i++ {
 		c.offer(setups[i%len(setups)], kinds[i/len(setups)%2], 0, func() { time.Sleep(6 * time.Second) })
 		c.letCompile()
 	}
 }
 
-func (c *cluster) measureLoad(setup *scenarios.System, l throughput.Load) throughput.Measurement {
-	m := throughput.Measurement{Setup: setup.Name, Load: l.Name, Version: c.Dist.Version, Received: map[string]int64{}}
+func (c *cluster) measureLoad(setup *scenarios.System, l rates.Load) rates.Measurement {
+	m := rates.Measurement{Setup: setup.Name, Load: l.Name, Version: c.Dist.Version, Received: map[string]int64{}}
 	settle, length := l.Times()
 
-	c.offer(setup, l, throughput.Flush, func() {
+	c.offer(setup, l, rates.Flush, func() {
 		time.Sleep(settle)
 		seen := c.watchCompiled(length)
 		for _, host := range c.Brokers {
@@ -170,7 +170,7 @@ func (c *cluster) watchCompiled(length time.Duration) (seen observation) {
 }
 
 // offer calls f while the clients of a load run on a new topic.
-func (c *cluster) offer(setup *scenarios.System, l throughput.Load, flush time.Duration, f func()) {
+func (c *cluster) offer(setup *scenarios.System, l rates.Load, flush time.Duration, f func()) {
 	sc, err := l.Build(setup, 1)
 	c.fail(err)
 	if c.err != nil {

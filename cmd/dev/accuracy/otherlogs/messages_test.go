@@ -1,9 +1,9 @@
-// Package others measures other people's brokers beside mqsim, in one run: kfake, a Kafka broker in memory
+// Package otherlogs measures other people's brokers beside mqsim, in one run: kfake, a Kafka broker in memory
 // that speaks the protocol for real, and NATS JetStream. It is a module of its own, so that mqsim does not
 // depend on them:
 //
 //	cd cmd/dev/accuracy/otherlogs && go test -bench . -count 6
-package others
+package otherlogs
 
 import (
 	"context"

@@ -1,4 +1,4 @@
-package throughput
+package rates
 
 import "github.com/mqsim/mqsim/cmd/internal/verify/cpuspeed"
 

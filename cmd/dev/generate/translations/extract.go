@@ -1,6 +1,6 @@
-// Package extract finds the messages in mqsim's source and keeps the catalogue of package i18n in step with them.
+// Package translations finds the messages in mqsim's source and keeps the catalogue of package i18n in step with them.
 // Its test is the check of the catalogue, and with -update the tool that maintains it.
-package extract
+package translations
 
 import (
 	"errors"

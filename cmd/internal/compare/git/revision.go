@@ -1,9 +1,9 @@
-// Package revision reads files as they were at a revision of the git repository around the working directory.
+// Package git reads files as they were at a revision of the git repository around the working directory.
 //
 // Nothing is checked out: each file and folder is read from git's objects when it is asked for, under its path in the work tree.
 // What no commit can change comes from the disk: the files that git ignores, and those outside the repository. What a sparse
 // checkout leaves out of the work tree is left out of the revision too.
-package revision
+package git
 
 import (
 	"bytes"

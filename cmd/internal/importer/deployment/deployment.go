@@ -1,6 +1,6 @@
-// Package deploy describes a deployment as plain data, whatever its format: servers, containers, networks, topics and
+// Package deployment describes a deployment as plain data, whatever its format: servers, containers, networks, topics and
 // queues. Readers fill in a Deployment; the checks and the step that builds clusters read it.
-package deploy
+package deployment
 
 import "github.com/mqsim/mqsim/cmd/internal/importer/source"
 

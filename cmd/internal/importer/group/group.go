@@ -26,22 +26,22 @@ func (r *Grouper) Gather() bool {
 	all, first := r.mergeNodeFiles(r.Out.Machines), r.Out.Machines
 	r.Out.Machines = nil
 	for _, f := range first {
-		if slices.ContainsFunc(r.Out.Machines, func(m *deploy.Machine) bool { return m.Model == f.Model }) {
+		if slices.ContainsFunc(r.Out.Machines, func(m *deployment.Machine) bool { return m.Model == f.Model }) {
 			continue
 		}
-		machines := r.pairUp(slices.DeleteFunc(slices.Clone(all), func(m *deploy.Machine) bool { return m.Model != f.Model }))
+		machines := r.pairUp(slices.DeleteFunc(slices.Clone(all), func(m *deployment.Machine) bool { return m.Model != f.Model }))
 		for _, m := range machines {
 			m.Items, m.Defaults = append(slices.Clone(m.Defaults), m.Items...), nil
 			r.dropKRaftSettings(m)
 		}
-		shared := r.splitClusters(slices.DeleteFunc(slices.Clone(machines), func(m *deploy.Machine) bool { return m.Hosts == nil }))
+		shared := r.splitClusters(slices.DeleteFunc(slices.Clone(machines), func(m *deployment.Machine) bool { return m.Hosts == nil }))
 		for _, m := range machines {
 			if m.Loose && m.Cluster == "" {
 				m.Cluster = machines[0].Cluster
 			}
 		}
 		r.separateDeployments(machines)
-		r.Work.Check(check.Servers(machines))
+		r.Work.Check(startup.Servers(machines))
 		switch f.Model {
 		case "rabbitmq":
 			r.separateNodes(machines)
@@ -57,8 +57,8 @@ func (r *Grouper) Gather() bool {
 
 // pairUp gives containers the settings of the files that were given beside them: a Compose file names the brokers, and
 // each broker.conf says what one of them is. Containers whose own file is missing come first.
-func (r *Grouper) pairUp(machines []*deploy.Machine) []*deploy.Machine {
-	var containers, loose, rest []*deploy.Machine
+func (r *Grouper) pairUp(machines []*deployment.Machine) []*deployment.Machine {
+	var containers, loose, rest []*deployment.Machine
 	for _, m := range machines {
 		switch {
 		case m.Role != "broker":
@@ -72,7 +72,7 @@ func (r *Grouper) pairUp(machines []*deploy.Machine) []*deploy.Machine {
 	if len(containers) == 0 || len(loose) == 0 {
 		return machines
 	}
-	takers := slices.DeleteFunc(slices.Clone(containers), func(m *deploy.Machine) bool {
+	takers := slices.DeleteFunc(slices.Clone(containers), func(m *deployment.Machine) bool {
 		return !r.Out.LacksFile(m)
 	})
 	if len(takers) == 0 {
@@ -91,7 +91,7 @@ func (r *Grouper) pairUp(machines []*deploy.Machine) []*deploy.Machine {
 		if m.Style != product.EnvStyle && m.Style != product.CfgStyle {
 			m.Style = from.Style
 		}
-		r.Out.Missing = slices.DeleteFunc(r.Out.Missing, func(f deploy.Missing) bool {
+		r.Out.Missing = slices.DeleteFunc(r.Out.Missing, func(f deployment.Missing) bool {
 			return f.Machine == m && !strings.HasSuffix(f.File, ".json") && !strings.HasSuffix(f.File, "Dockerfile")
 		})
 	}
@@ -99,8 +99,8 @@ func (r *Grouper) pairUp(machines []*deploy.Machine) []*deploy.Machine {
 }
 
 // Each is one machine after the other, as often as the files and --nodes say.
-func (r *Grouper) Each(machines []*deploy.Machine) []*deploy.Machine {
-	out := deploy.EachServer(machines)
+func (r *Grouper) Each(machines []*deployment.Machine) []*deployment.Machine {
+	out := deployment.EachServer(machines)
 	if n := r.Options.Nodes; n > 0 && len(out) > 0 && out[0].CountFrom != source.FromFlag { // otherwise the flag has set the number of hosts
 		for len(out) < n {
 			out = append(out, out[len(out)-1])
@@ -111,11 +111,11 @@ func (r *Grouper) Each(machines []*deploy.Machine) []*deploy.Machine {
 
 // hostPerProject puts the servers of a Compose file on one host if the brokers of their cluster are in several files
 // that publish the same port, and so cannot run on one.
-func hostPerProject(machines []*deploy.Machine) {
+func hostPerProject(machines []*deployment.Machine) {
 	spread := map[string]bool{} // by cluster
 	for i, a := range machines {
 		for _, b := range machines[:i] {
-			if a.Cluster == b.Cluster && deploy.IsBroker(a) && deploy.IsBroker(b) && a.Network != nil && b.Network != nil && a.Network.Project != b.Network.Project {
+			if a.Cluster == b.Cluster && deployment.IsBroker(a) && deployment.IsBroker(b) && a.Network != nil && b.Network != nil && a.Network.Project != b.Network.Project {
 				spread[a.Cluster] = spread[a.Cluster] ||
 					slices.ContainsFunc(source.SortedKeys(a.Network.Published), func(port string) bool { return b.Network.Published[port] != "" })
 			}

@@ -9,10 +9,10 @@ import (
 // Grouper sorts the servers of a Deployment.
 type Grouper struct {
 	work.Env
-	nearby *discover.Finder
+	nearby *nearby.Finder
 }
 
 // New returns a Grouper that works in env.
-func New(env work.Env, nearby *discover.Finder) *Grouper {
+func New(env work.Env, nearby *nearby.Finder) *Grouper {
 	return &Grouper{Env: env, nearby: nearby}
 }

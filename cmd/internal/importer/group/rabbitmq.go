@@ -15,23 +15,23 @@ import (
 )
 
 // separateUnjoined gives a cluster of its own to each node that joins no other and that no other names. It returns the rest.
-func (r *Grouper) separateUnjoined(nodes []*deploy.Machine) []*deploy.Machine {
+func (r *Grouper) separateUnjoined(nodes []*deployment.Machine) []*deployment.Machine {
 	mentions, doubtful := "", false
 	for _, m := range nodes {
-		mentions, doubtful = mentions+m.Node.Mentions, doubtful || m.Joins == deploy.JoinsPerhaps
+		mentions, doubtful = mentions+m.Node.Mentions, doubtful || m.Joins == deployment.JoinsPerhaps
 		if m.Network == nil && !m.Installed {
 			return nodes
 		}
 	}
 	words := strings.FieldsFunc(mentions, func(r rune) bool { return strings.ContainsRune(" @,:.", r) })
-	named := func(m *deploy.Machine) bool {
-		return slices.ContainsFunc(m.Hosts, func(host string) bool { return host != "" && slices.Contains(words, deploy.ShortHost(host)) })
+	named := func(m *deployment.Machine) bool {
+		return slices.ContainsFunc(m.Hosts, func(host string) bool { return host != "" && slices.Contains(words, deployment.ShortHost(host)) })
 	}
 	if !slices.ContainsFunc(nodes, named) || source.Unset(mentions) {
 		return nodes
 	}
-	rest := slices.DeleteFunc(nodes, func(m *deploy.Machine) bool {
-		if m.Joins != deploy.JoinsNot || named(m) || (doubtful && !m.Node.OwnCookie) {
+	rest := slices.DeleteFunc(nodes, func(m *deployment.Machine) bool {
+		if m.Joins != deployment.JoinsNot || named(m) || (doubtful && !m.Node.OwnCookie) {
 			return false
 		}
 		r.Log.Warn(m.At, m.Name, "this node joins no other and no other joins it, so it is a separate broker")
@@ -50,28 +50,28 @@ var joinCommand = lazyregexp.New(`join_cluster`)
 
 // separateNodes gives each node that nothing joins to the others a cluster of its own, and marks a cluster that is only
 // likely as assumed.
-func (r *Grouper) separateNodes(machines []*deploy.Machine) {
-	clusters := map[string][]*deploy.Machine{}
+func (r *Grouper) separateNodes(machines []*deployment.Machine) {
+	clusters := map[string][]*deployment.Machine{}
 	for _, m := range machines {
 		clusters[m.Cluster] = append(clusters[m.Cluster], m)
 	}
 	for _, name := range source.SortedKeys(clusters) {
-		nodes, best := clusters[name], deploy.JoinsNot
+		nodes, best := clusters[name], deployment.JoinsNot
 		for _, m := range nodes {
 			best = max(best, m.Joins)
-			if (!m.Contained && !m.Installed) || r.Out.Joined || slices.ContainsFunc(m.Items, deploy.DiscoversPeers) {
-				best = deploy.JoinsSurely
+			if (!m.Contained && !m.Installed) || r.Out.Joined || slices.ContainsFunc(m.Items, deployment.DiscoversPeers) {
+				best = deployment.JoinsSurely
 			}
 		}
-		first, n := nodes[0], len(deploy.EachServer(nodes))
-		if first.Loose && n > 1 && !r.Out.Joined && !slices.ContainsFunc(deploy.Written(nodes), deploy.DiscoversPeers) {
-			best = deploy.JoinsPerhaps
+		first, n := nodes[0], len(deployment.EachServer(nodes))
+		if first.Loose && n > 1 && !r.Out.Joined && !slices.ContainsFunc(deployment.Written(nodes), deployment.DiscoversPeers) {
+			best = deployment.JoinsPerhaps
 		}
-		if n > 1 && best == deploy.JoinsSurely && !r.Out.Joined && r.Options.Nodes == 0 {
+		if n > 1 && best == deployment.JoinsSurely && !r.Out.Joined && r.Options.Nodes == 0 {
 			nodes = r.separateUnjoined(nodes)
 		}
-		r.Work.Check(check.RabbitMQ{Nodes: nodes, First: first, Joining: best == deploy.JoinsSurely && max(n, r.Options.Nodes) > 1})
-		if n == 1 || best == deploy.JoinsSurely || r.Options.Nodes > 0 {
+		r.Work.Check(startup.RabbitMQ{Nodes: nodes, First: first, Joining: best == deployment.JoinsSurely && max(n, r.Options.Nodes) > 1})
+		if n == 1 || best == deployment.JoinsSurely || r.Options.Nodes > 0 {
 			continue
 		}
 		r.decideUnjoined(nodes, best, first, n)
@@ -79,14 +79,14 @@ func (r *Grouper) separateNodes(machines []*deploy.Machine) {
 }
 
 // decideUnjoined assumes that n nodes which nothing joins are joined by hand, or else separates them.
-func (r *Grouper) decideUnjoined(nodes []*deploy.Machine, best deploy.Joining, first *deploy.Machine, n int) {
-	mirrored := slices.ContainsFunc(r.Out.Definitions.Policies, func(p *deploy.Policy) bool { return p.Items.Has("ha-mode") })
-	switch command := cmp.Or(r.nearby.NearbyText(first.At, discover.NotesName, joinCommand),
-		r.nearby.NearbyText(source.Place{File: source.Resolve(first.At, "../file")}, discover.Makefile, joinCommand)); {
-	case !command.IsZero() && (best != deploy.JoinsNot || !strings.Contains(filepath.Base(command.File), "entrypoint")): // that is not run by hand
+func (r *Grouper) decideUnjoined(nodes []*deployment.Machine, best deployment.Joining, first *deployment.Machine, n int) {
+	mirrored := slices.ContainsFunc(r.Out.Definitions.Policies, func(p *deployment.Policy) bool { return p.Items.Has("ha-mode") })
+	switch command := cmp.Or(r.nearby.NearbyText(first.At, nearby.NotesName, joinCommand),
+		r.nearby.NearbyText(source.Place{File: source.Resolve(first.At, "../file")}, nearby.Makefile, joinCommand)); {
+	case !command.IsZero() && (best != deployment.JoinsNot || !strings.Contains(filepath.Base(command.File), "entrypoint")): // that is not run by hand
 		r.Log.Assume("rabbitmq", command, "join_cluster", "nothing that was read runs this command; the %d nodes are assumed to be joined with it", n)
 		first.CountFrom, first.CountWhy = source.Assumed, i18n.Textf("assumed: joined by hand, as in %s", command.String())
-	case best == deploy.JoinsPerhaps || mirrored:
+	case best == deployment.JoinsPerhaps || mirrored:
 		first.CountFrom, first.CountWhy = source.Assumed, i18n.Textf("assumed: nothing in the files joins the %d nodes into one cluster", n)
 		r.Log.Assume("rabbitmq", first.At, first.Name, "neither peer discovery nor join_cluster was found; the %d nodes are assumed to be joined in another way", n)
 	default:

@@ -14,16 +14,16 @@ import (
 // RocketGroup are the brokers of one name: a master and its slaves, or peers that elect one.
 type RocketGroup struct {
 	Name    string
-	Members []*deploy.Machine // the master first
-	Guessed bool              // no file says that its members belong together
-	Peers   int               // members that the files name, more than they describe
+	Members []*deployment.Machine // the master first
+	Guessed bool                  // no file says that its members belong together
+	Peers   int                   // members that the files name, more than they describe
 }
 
 // FixedRoles says that brokerRole and brokerId decide which broker is the master, and no election does.
 func FixedRoles(mode string) bool { return mode == "classic" || mode == "acting-master" }
 
 // RocketGroups sorts brokers by their names. A broker whose file is not there is a master of its own.
-func (r *Grouper) RocketGroups(brokers []*deploy.Machine, mode string) []*RocketGroup {
+func (r *Grouper) RocketGroups(brokers []*deployment.Machine, mode string) []*RocketGroup {
 	var groups []*RocketGroup
 	places := map[string]source.Place{}
 	for i, m := range brokers {
@@ -31,7 +31,7 @@ func (r *Grouper) RocketGroups(brokers []*deploy.Machine, mode string) []*Rocket
 		again := i > 0 && slices.Contains(brokers[:i], m) // --nodes, or replicas
 		twin := name != "" && mode == "classic" && id != "" && !places[name+" "+id].IsZero()
 		if twin && m.Deployed() && !r.Out.SharesSubstitute(m) && r.Options.Nodes == 0 && !source.Unset(name+id) {
-			r.Work.Check(check.Registration{Broker: m, Name: name, ID: id, At: idAt, Taken: true})
+			r.Work.Check(startup.Registration{Broker: m, Name: name, ID: id, At: idAt, Taken: true})
 			continue
 		}
 		if name == "" || (again && mode == "classic") || twin {
@@ -53,7 +53,7 @@ func (r *Grouper) RocketGroups(brokers []*deploy.Machine, mode string) []*Rocket
 }
 
 // identity returns the group and the id with which a broker starts, and the place of the id.
-func (r *Grouper) identity(mode string, m *deploy.Machine) (string, string, source.Place) {
+func (r *Grouper) identity(mode string, m *deployment.Machine) (string, string, source.Place) {
 	name := m.Items.Get("brokerName")
 	if mode == "dledger" {
 		name = cmp.Or(m.Items.Get("dLegerGroup"), name)
@@ -73,7 +73,7 @@ func (r *Grouper) identity(mode string, m *deploy.Machine) (string, string, sour
 	if role := m.Items.Get("brokerRole"); FixedRoles(mode) && source.Digits.MatchString(id) && !source.Unset(role) &&
 		(id == "0") == strings.EqualFold(role, "SLAVE") {
 		if id == "0" {
-			r.Work.Check(check.Registration{Broker: m, Name: name, ID: id, At: idAt})
+			r.Work.Check(startup.Registration{Broker: m, Name: name, ID: id, At: idAt})
 			id = "slave"
 		} else {
 			r.Log.Warn(idAt, "brokerId", "a broker whose brokerRole is not SLAVE gets id 0, so this one is a master")
@@ -84,7 +84,7 @@ func (r *Grouper) identity(mode string, m *deploy.Machine) (string, string, sour
 }
 
 // addMember puts a broker into the group of that name, a master first.
-func addMember(mode string, groups []*RocketGroup, m *deploy.Machine, name, id string) []*RocketGroup {
+func addMember(mode string, groups []*RocketGroup, m *deployment.Machine, name, id string) []*RocketGroup {
 	at := slices.IndexFunc(groups, func(g *RocketGroup) bool { return g.Name == name })
 	if at < 0 {
 		at, groups = len(groups), append(groups, &RocketGroup{Name: name})
@@ -96,7 +96,7 @@ func addMember(mode string, groups []*RocketGroup, m *deploy.Machine, name, id s
 		g.Members = append(g.Members, m)
 	}
 	if peers := m.Items.Get("dLegerPeers"); peers != "" && mode == "dledger" {
-		g.Peers = max(g.Peers, len(deploy.HostsOf(peers)))
+		g.Peers = max(g.Peers, len(deployment.HostsOf(peers)))
 	}
 	return groups
 }
@@ -145,7 +145,7 @@ func (r *Grouper) MastersNameServers(groups []*RocketGroup) (n int, list *source
 				r.Out.LacksFile(m) {
 				return 0, nil
 			}
-			for _, l := range deploy.LinksOf(list) {
+			for _, l := range deployment.LinksOf(list) {
 				listed[l.Host+":"+l.Port] = true
 			}
 		}
@@ -154,8 +154,8 @@ func (r *Grouper) MastersNameServers(groups []*RocketGroup) (n int, list *source
 }
 
 // WrongPort says that the brokers address a NameServer's container on a port on which it does not listen.
-func WrongPort(m *deploy.Machine, addresses *source.Item) bool {
-	return !m.InKubernetes && slices.ContainsFunc(deploy.LinksOf(addresses), func(l deploy.Link) bool {
+func WrongPort(m *deployment.Machine, addresses *source.Item) bool {
+	return !m.InKubernetes && slices.ContainsFunc(deployment.LinksOf(addresses), func(l deployment.Link) bool {
 		return source.Digits.MatchString(l.Port) && l.Port != cmp.Or(m.Items.Get("listenPort"), "9876") && slices.Contains(m.Hosts, l.Host)
 	})
 }
@@ -167,10 +167,10 @@ func WithoutRepeats(list string) string {
 
 // splitModes gives the broker groups that replicate in another way than the first a cluster of their own, with the same
 // coordinators, because all groups of a scenario's entry have one mode.
-func (r *Grouper) splitModes(machines []*deploy.Machine) []*deploy.Machine {
+func (r *Grouper) splitModes(machines []*deployment.Machine) []*deployment.Machine {
 	modes, first := map[string]string{}, map[string]string{} // by broker group, and by cluster
 	for _, m := range machines {
-		if name, mode := m.Cluster+" "+m.Items.Get("brokerName"), deploy.RocketMode(m.Items); m.Role == "broker" {
+		if name, mode := m.Cluster+" "+m.Items.Get("brokerName"), deployment.RocketMode(m.Items); m.Role == "broker" {
 			if !m.Items.Has("brokerName") || cmp.Or(modes[name], mode) != mode {
 				return machines
 			}
@@ -179,7 +179,7 @@ func (r *Grouper) splitModes(machines []*deploy.Machine) []*deploy.Machine {
 	}
 	out, names := slices.Clone(machines), map[string]string{}
 	for _, m := range machines {
-		mode, cluster := deploy.RocketMode(m.Items), m.Cluster
+		mode, cluster := deployment.RocketMode(m.Items), m.Cluster
 		if m.Role != "broker" || mode == first[cluster] {
 			continue
 		}

@@ -14,26 +14,26 @@ import (
 // This file tells the clusters of one Compose file or one set of manifests apart.
 
 // peerOf returns the name of the server behind a link: that of its service, or else its address.
-func peerOf(m *deploy.Machine, l deploy.Link, machines []*deploy.Machine) string {
+func peerOf(m *deployment.Machine, l deployment.Link, machines []*deployment.Machine) string {
 	if target, _ := m.Reached(l, machines); target != nil {
 		return target.Hosts[0]
 	}
 	if m.Network != nil {
 		return l.Host
 	}
-	return deploy.ShortHost(l.Host)
+	return deployment.ShortHost(l.Host)
 }
 
 // splitClusters names the clusters of containers that do not belong together: they use other controllers, another
 // ZooKeeper ensemble or path, other NameServers or another Erlang cookie. A server whose addresses say nothing
 // belongs to the first cluster. It returns a copy of a ZooKeeper server for each further cluster that uses it.
-func (r *Grouper) splitClusters(machines []*deploy.Machine) (shared []*deploy.Machine) {
-	services, linked, groups := map[string]bool{}, map[string]bool{}, deploy.Sets{}
+func (r *Grouper) splitClusters(machines []*deployment.Machine) (shared []*deployment.Machine) {
+	services, linked, groups := map[string]bool{}, map[string]bool{}, deployment.Sets{}
 	markPeers(machines, services, linked)
 	keys := joinPeers(machines, services, linked, groups)
 	names := map[string]string{} // of the clusters, by their set and ZooKeeper path
 	var order []string
-	keyOf := func(m *deploy.Machine) string { return groups.Root(keys[m]) + "/" + m.Chroot() }
+	keyOf := func(m *deployment.Machine) string { return groups.Root(keys[m]) + "/" + m.Chroot() }
 	for _, m := range machines {
 		if k := keyOf(m); m.Role == "broker" && keys[m] != "" && names[k] == "" {
 			it := m.Items.Find("zookeeper.connect")
@@ -47,7 +47,7 @@ func (r *Grouper) splitClusters(machines []*deploy.Machine) (shared []*deploy.Ma
 	if len(order) < 2 {
 		return nil
 	}
-	if first := machines[0]; len(order) == len(machines) && first.Network != nil && first.Model == "kafka" && deploy.IsController(first) {
+	if first := machines[0]; len(order) == len(machines) && first.Network != nil && first.Model == "kafka" && deployment.IsController(first) {
 		r.Log.Warn(first.At, first.Name, "each of the %d servers names only itself as a controller, so they are separate clusters", len(order))
 	}
 	for _, m := range machines {
@@ -65,20 +65,20 @@ func (r *Grouper) splitClusters(machines []*deploy.Machine) (shared []*deploy.Ma
 }
 
 // joinPeers puts each server into one set with those that it names, and returns a member of the set of each.
-func joinPeers(machines []*deploy.Machine, services, linked map[string]bool, groups deploy.Sets) map[*deploy.Machine]string {
-	keys := map[*deploy.Machine]string{}
+func joinPeers(machines []*deployment.Machine, services, linked map[string]bool, groups deployment.Sets) map[*deployment.Machine]string {
+	keys := map[*deployment.Machine]string{}
 	for _, m := range machines {
 		names := slices.DeleteFunc(slices.Clone(m.Hosts), func(name string) bool {
-			return deploy.Loopback(name) || (!linked[name] && m.HasNamesake(name, machines))
+			return deployment.Loopback(name) || (!linked[name] && m.HasNamesake(name, machines))
 		})
 		placed := false
 		for _, l := range m.Links() {
 			peer := peerOf(m, l, machines)
-			alone := deploy.Loopback(peer) && deploy.IsController(m) && (m.Network == nil || m.Isolated()) // its only controller is itself
+			alone := deployment.Loopback(peer) && deployment.IsController(m) && (m.Network == nil || m.Isolated()) // its only controller is itself
 			if services[peer] {
 				names = append(names, peer)
 			}
-			if m.Network != nil && !deploy.Loopback(l.Host) && net.ParseIP(l.Host) != nil { // the same server, from whichever host
+			if m.Network != nil && !deployment.Loopback(l.Host) && net.ParseIP(l.Host) != nil { // the same server, from whichever host
 				names = append(names, l.Host+":"+l.Port)
 			}
 			placed = placed || services[peer] || alone
@@ -95,31 +95,31 @@ func joinPeers(machines []*deploy.Machine, services, linked map[string]bool, gro
 }
 
 // markPeers notes the names that can tell clusters apart in services, and those that a server names in linked.
-func markPeers(machines []*deploy.Machine, services, linked map[string]bool) {
+func markPeers(machines []*deployment.Machine, services, linked map[string]bool) {
 	for _, m := range machines {
 		for _, host := range m.Hosts {
-			services[host] = host != "" && !deploy.Loopback(host)
+			services[host] = host != "" && !deployment.Loopback(host)
 		}
 	}
 	ids, repeated := map[string]bool{}, false
 	for _, m := range machines {
-		id := deploy.BrokerID(m)
+		id := deployment.BrokerID(m)
 		repeated, ids[id] = repeated || (ids[id] && source.Digits.MatchString(id)), true
 	}
 	for _, m := range machines {
 		for _, l := range m.Links() { // with repeated ids, coordinators outside the files tell clusters apart too
 			peer := peerOf(m, l, machines)
 			linked[peer] = true
-			services[peer] = services[peer] || (repeated && !deploy.Loopback(peer) && !source.Unset(peer))
+			services[peer] = services[peer] || (repeated && !deployment.Loopback(peer) && !source.Unset(peer))
 		}
 	}
 }
 
 // mergeNodeFiles merges the files of RabbitMQ that belong to one node: rabbitmq.conf, the files of conf.d, and
 // advanced.config, which counts most. Files that set mostly the same keys are those of different nodes.
-func (r *Grouper) mergeNodeFiles(machines []*deploy.Machine) []*deploy.Machine {
-	var nodes, advanced, rest []*deploy.Machine
-	add := func(list []*deploy.Machine, m *deploy.Machine) []*deploy.Machine {
+func (r *Grouper) mergeNodeFiles(machines []*deployment.Machine) []*deployment.Machine {
+	var nodes, advanced, rest []*deployment.Machine
+	add := func(list []*deployment.Machine, m *deployment.Machine) []*deployment.Machine {
 		if len(list) == 0 || (sameKeys(list[len(list)-1].Items, m.Items) && !strings.Contains(m.At.File, "conf.d")) {
 			return append(list, m)
 		}
@@ -167,9 +167,9 @@ func sameKeys(a, b source.Items) bool {
 
 // separateDeployments handles containers in the cluster of a chart or a service, which configures only its own servers. They
 // are another cluster if only one side uses KRaft.
-func (r *Grouper) separateDeployments(machines []*deploy.Machine) {
-	i := slices.IndexFunc(machines, func(m *deploy.Machine) bool { return m.Wired() && deploy.IsBroker(m) && m.Cluster == "" })
-	k := slices.IndexFunc(machines, func(m *deploy.Machine) bool { return m.Contained && deploy.IsBroker(m) && m.Cluster == "" })
+func (r *Grouper) separateDeployments(machines []*deployment.Machine) {
+	i := slices.IndexFunc(machines, func(m *deployment.Machine) bool { return m.Wired() && deployment.IsBroker(m) && m.Cluster == "" })
+	k := slices.IndexFunc(machines, func(m *deployment.Machine) bool { return m.Contained && deployment.IsBroker(m) && m.Cluster == "" })
 	if i < 0 || k < 0 {
 		return
 	}

@@ -22,7 +22,7 @@ import (
 
 // Host is a machine on which commands are evaluated. Its container holds the files and the trace.
 type Host struct {
-	*deploy.Container
+	*deployment.Container
 	r        *Reader
 	Address  string
 	Port     string                     // of SSH; machines behind one address have different ones
@@ -36,11 +36,11 @@ type Host struct {
 
 // NewHost returns a host on which nothing has run yet.
 func (r *Reader) NewHost(name string, at source.Place) *Host {
-	return r.HostWith(&deploy.Container{Name: name, At: at, Hostname: name})
+	return r.HostWith(&deployment.Container{Name: name, At: at, Hostname: name})
 }
 
 // HostWith returns a new Host backed by container c. It first evaluates c's build and start-up commands, so the host has the files they write.
-func (r *Reader) HostWith(c *deploy.Container) *Host {
+func (r *Reader) HostWith(c *deployment.Container) *Host {
 	r.images.TraceOf(c)
 	return &Host{Container: c, r: r, Links: map[string]string{}, Services: &source.Tree{Kind: source.Mapping}, Packages: map[string]source.Place{},
 		Versions: map[string]product.Version{}, Steps: map[string]bool{}}
@@ -86,10 +86,10 @@ func (h *Host) Note(text string, at source.Place) {
 
 // MachineName is what the servers that fail together have in common; "" for localhost.
 func (h *Host) MachineName() string {
-	if h.Port != "" && h.Port != "22" && !deploy.Loopback(h.Address) {
+	if h.Port != "" && h.Port != "22" && !deployment.Loopback(h.Address) {
 		return net.JoinHostPort(h.Address, h.Port)
 	}
-	return source.FirstOr(slices.DeleteFunc([]string{h.Address, h.Name}, deploy.Loopback), "")
+	return source.FirstOr(slices.DeleteFunc([]string{h.Address, h.Name}, deployment.Loopback), "")
 }
 
 // SettingsOf returns the properties in a file.
@@ -113,7 +113,7 @@ func (h *Host) ReadServers(several bool) {
 	}
 	contained := slices.Clone(h.r.Out.Machines[before:])
 	for _, start := range h.Starts() {
-		if model, _ := ServerOf(start); !slices.ContainsFunc(contained, func(m *deploy.Machine) bool { return m.Model == model }) {
+		if model, _ := ServerOf(start); !slices.ContainsFunc(contained, func(m *deployment.Machine) bool { return m.Model == model }) {
 			h.ReadServer(start)
 		}
 	}
@@ -161,13 +161,13 @@ func (h *Host) StartUnits() {
 }
 
 // IsComposeFile says that a written file is one of Compose.
-func IsComposeFile(f deploy.Mount) bool {
+func IsComposeFile(f deployment.Mount) bool {
 	return (source.ValuesName.MatchString(f.Target) || strings.Contains(f.Target, "compose")) && strings.Contains(f.Written.Text(), "services:")
 }
 
 // ReadContainers reads the containers that docker run starts, and the Compose files on the host.
 func (h *Host) ReadContainers() {
-	p := deploy.NewProject(h.At)
+	p := deployment.NewProject(h.At)
 	p.Open, p.Script = true, h.Container
 	for _, k := range slices.Concat(image.RunServices(h.Trace), h.Services.Keys) {
 		p.Services.Set(k)
@@ -252,7 +252,7 @@ func (h *Host) FileOf(start *shell.Call) string {
 
 // ServerOf returns the product and the role of the server that a command starts.
 func ServerOf(start *shell.Call) (model, role string) {
-	switch rocket, _ := image.RocketStart(deploy.NewTrace(start)); {
+	switch rocket, _ := image.RocketStart(deployment.NewTrace(start)); {
 	case rocket != "":
 		return "rocketmq", rocket
 	case shell.StartsZooKeeper.MatchString(start.Path):
@@ -278,13 +278,13 @@ func (h *Host) ReadServer(start *shell.Call) {
 		}
 	}
 	c := *h.Container
-	c.Entrypoint, c.Trace = []shell.Word{{Text: own.Path, At: own.At}}, deploy.NewTrace(&own)
+	c.Entrypoint, c.Trace = []shell.Word{{Text: own.Path, At: own.At}}, deployment.NewTrace(&own)
 	for _, other := range h.Trace.Calls {
 		if other.Has("join_cluster") || other.Has("stop_app") || other.Has("start_app") {
 			c.Trace.Calls = append(c.Trace.Calls, other)
 		}
 	}
-	m := &deploy.Machine{Model: model, Role: role, Name: h.Name, At: h.At, Hosts: []string{h.Name, h.Address}, Host: h.MachineName(), Count: 1, Counted: true,
+	m := &deployment.Machine{Model: model, Role: role, Name: h.Name, At: h.At, Hosts: []string{h.Name, h.Address}, Host: h.MachineName(), Count: 1, Counted: true,
 		Installed: true, Version: h.Versions[model]}
 	s := h.r.images.NewServer(&c, m, &product.Preset{})
 	s.Files, _ = h.r.images.ConfigFiles(&c)
@@ -295,19 +295,19 @@ func (h *Host) ReadServer(start *shell.Call) {
 		s.Kafka()
 		m.ClusterID = h.clusterID()
 	case model == "rabbitmq":
-		s.Files = slices.DeleteFunc(s.Files, func(f deploy.MountedFile) bool {
+		s.Files = slices.DeleteFunc(s.Files, func(f deployment.MountedFile) bool {
 			return !image.RabbitFile.MatchString(f.Path()) &&
 				(path.Ext(f.Path()) != ".json" || (!strings.Contains(f.Path(), "rabbit") && !strings.Contains(f.Path(), "definitions")))
 		})
 		s.RabbitMQ()
-		if m.Joins == deploy.JoinsPerhaps && !slices.ContainsFunc(m.Items, deploy.FormsCluster) {
-			m.Joins = deploy.JoinsNot
+		if m.Joins == deployment.JoinsPerhaps && !slices.ContainsFunc(m.Items, deployment.FormsCluster) {
+			m.Joins = deployment.JoinsNot
 		}
 	default:
 		s.RocketMQ()
 	}
 	h.r.Work.Check(s)
-	m.Disk, m.Host = deploy.DiskUnknown, h.MachineName()
+	m.Disk, m.Host = deployment.DiskUnknown, h.MachineName()
 	m.Node.Targets, m.Node.HostTargets = nil, m.Node.Targets
 	for _, it := range m.Items {
 		m.ConfigAt = cmp.Or(m.ConfigAt, it.At)
@@ -325,7 +325,7 @@ func (h *Host) checkSample(start *shell.Call, model, file string) {
 }
 
 // readZooKeeper reads the settings of a ZooKeeper server from its file.
-func (h *Host) readZooKeeper(model, file string, m *deploy.Machine, s *image.Server) {
+func (h *Host) readZooKeeper(model, file string, m *deployment.Machine, s *image.Server) {
 	if f, mounted := s.Named(file); mounted && file != "" {
 		m.Items, s.Files = h.r.Log.Parse(s.Load(f), (*source.Notes).ReadProperties), nil
 	}
@@ -352,9 +352,9 @@ func (h *Host) clusterID() (id source.Item) {
 }
 
 // impliedCommand returns the command that starts the server which a written file configures, or nil.
-func (h *Host) impliedCommand(f deploy.Mount) []string {
+func (h *Host) impliedCommand(f deployment.Mount) []string {
 	list, base := h.r.SettingsOf(f.Written), path.Base(f.Target)
-	containedKeeper := func(m *deploy.Machine) bool { return m.Role == "zookeeper" && m.Contained }
+	containedKeeper := func(m *deployment.Machine) bool { return m.Role == "zookeeper" && m.Contained }
 	switch model, section := native.OwnerOf(list); {
 	case strings.Contains(f.Target, "/rabbitmq/") && image.RabbitFile.MatchString(f.Target):
 		return []string{"rabbitmq-server"}

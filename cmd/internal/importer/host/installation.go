@@ -11,7 +11,7 @@ import (
 // Installation is a server with the machine on which it is installed.
 type Installation struct {
 	Host    *Host
-	Machine *deploy.Machine
+	Machine *deployment.Machine
 }
 
 // setupWord matches the steps of an installation whose absence keeps a cluster from forming.
@@ -40,7 +40,7 @@ func (r *Reader) Finish() {
 		case !slices.Contains(r.Out.Machines, in.Machine):
 
 		case in.Machine.Model == "rabbitmq":
-			in.Machine.Node.OwnCookie = in.Lacks("cookie") && in.Machine.Joins == deploy.JoinsSurely
+			in.Machine.Node.OwnCookie = in.Lacks("cookie") && in.Machine.Joins == deployment.JoinsSurely
 		default:
 			r.Work.Check(in)
 		}

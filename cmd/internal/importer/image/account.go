@@ -58,7 +58,7 @@ var (
 )
 
 // account names what can change the server's configuration and was not read.
-func (s *Server) account(unlisted []*deploy.Mount) {
+func (s *Server) account(unlisted []*deployment.Mount) {
 	model := s.Machine.Model
 	for _, f := range s.Absent {
 		f.Machine = s.Machine
@@ -133,7 +133,7 @@ func (s *Server) accountForCoordinator() {
 	for _, f := range s.Absent {
 		s.r.Files.NotFound(s.Machine.Model, f.At, "", f.File)
 	}
-	listed := s.Machine.Items.Has("server.") || slices.ContainsFunc(s.Machine.Links(), func(l deploy.Link) bool { return l.Item.As != "" })
+	listed := s.Machine.Items.Has("server.") || slices.ContainsFunc(s.Machine.Links(), func(l deployment.Link) bool { return l.Item.As != "" })
 	switch {
 	case s.Machine.Role != "zookeeper" || s.Preset.Name != "":
 	case listed && len(s.Trace.Scripts) == 0:
@@ -160,7 +160,7 @@ func (s *Server) UnknownImage() bool {
 }
 
 // AccountForCommands names the commands of a server whose effect is not known.
-func (r *Reader) AccountForCommands(c *deploy.Container, model string) {
+func (r *Reader) AccountForCommands(c *deployment.Container, model string) {
 	t := r.TraceOf(c)
 	r.accountForShellVariables(c, model)
 	for _, p := range t.Problems {
@@ -176,7 +176,7 @@ func (r *Reader) AccountForCommands(c *deploy.Container, model string) {
 	unknown := map[string][]*shell.Call{} // by file
 	for _, call := range t.Calls {
 		switch script := strings.HasSuffix(call.Path, ".sh"); {
-		case deploy.Understood(call) || (script && source.UnrelatedFile.MatchString(call.Name)) || (call.Remote && c.Network == nil && r.Files.Used[call.At]):
+		case deployment.Understood(call) || (script && source.UnrelatedFile.MatchString(call.Name)) || (call.Remote && c.Network == nil && r.Files.Used[call.At]):
 		case script:
 			r.Log.Unread(model, call.At, call.Path, "the script is not among the files, so what it does is not known")
 		case !call.Setup || call.NamesConfig():
@@ -234,7 +234,7 @@ func (s *Server) accountForVariable(model, prefix string, it source.Item) {
 	switch {
 	case s.Built != nil && strings.HasPrefix(it.Name, "AUTOCLUSTER_"): // the Dockerfile can add that plugin; see joining
 	case !read && s.Preset.Name == "rabbitmq" && !s.Trace.Incomplete() && joinVariable.MatchString(it.Name) &&
-		s.Machine.Joins != deploy.JoinsSurely && it.Value != "":
+		s.Machine.Joins != deployment.JoinsSurely && it.Value != "":
 		s.r.Log.Warn(it.At, it.Name, "the image %s ignores this variable", s.Preset.Name)
 	case read || it.Value == "" || (model == "rabbitmq" && clusterVariable.MatchString(it.Name)):
 	case misspeltPrefix(it.Name, model):
@@ -281,11 +281,11 @@ func (s *Server) hasOnlyReadScripts() bool {
 
 // refersTo says that the server's scripts name a variable outside of comments.
 func (s *Server) refersTo(variable string) bool {
-	return strings.Contains(discover.CommentLine.ReplaceAllString(s.r.ScriptsOf(s.Container), ""), variable)
+	return strings.Contains(nearby.CommentLine.ReplaceAllString(s.r.ScriptsOf(s.Container), ""), variable)
 }
 
 // accountForMounts names the mounted files and folders that can hold configuration and were not read.
-func (s *Server) accountForMounts(unlisted []*deploy.Mount) {
+func (s *Server) accountForMounts(unlisted []*deployment.Mount) {
 	for _, f := range s.Files {
 		s.accountForFile(f)
 	}
@@ -293,7 +293,7 @@ func (s *Server) accountForMounts(unlisted []*deploy.Mount) {
 		switch m := &s.Mounts[i]; {
 		case m.Source == "" || m.Layer || m.Written != nil || s.readsFrom(m):
 		case slices.Contains(unlisted, m):
-			s.r.Out.Missing = append(s.r.Out.Missing, deploy.Missing{At: m.At, File: m.Source, Machine: s.Machine})
+			s.r.Out.Missing = append(s.r.Out.Missing, deployment.Missing{At: m.At, File: m.Source, Machine: s.Machine})
 		case s.isUnexplained(m):
 			s.unusedMount(m.At, m.Source, m.Target)
 		}
@@ -301,7 +301,7 @@ func (s *Server) accountForMounts(unlisted []*deploy.Mount) {
 }
 
 // accountForFile names a mounted file that was not read.
-func (s *Server) accountForFile(f deploy.MountedFile) {
+func (s *Server) accountForFile(f deployment.MountedFile) {
 	if strings.HasSuffix(f.Path(), ".sh") && !f.Layer { // it may be run by hand
 		s.r.Out.NamedScripts = append(s.r.Out.NamedScripts, s.r.Files.FromDisk(source.Resolve(f.At, f.Name())))
 		if s.Machine.Model == "rabbitmq" && s.Network != nil && s.r.Content(f) == nil && !slices.Contains(s.Trace.Missing, f) { // it may join the nodes
@@ -310,7 +310,7 @@ func (s *Server) accountForFile(f deploy.MountedFile) {
 	}
 	if !s.Visited[f.Path()] && !s.Trace.Files[f.Path()] && !strings.HasSuffix(f.Path(), ".sh") && (f.Below == "" || !s.readsFrom(f.Mount)) && s.mayConfigure(f) {
 		if f.Layer {
-			s.r.Out.Copied = append(s.r.Out.Copied, deploy.Missing{At: f.At, File: f.Name(), Machine: s.Machine})
+			s.r.Out.Copied = append(s.r.Out.Copied, deployment.Missing{At: f.At, File: f.Name(), Machine: s.Machine})
 		} else if f.Written != nil {
 			s.r.Log.Unread(s.Machine.Model, f.At, f.Name(), "a command writes this file, and it was not read, because nothing shows that the server uses it")
 		} else {
@@ -320,16 +320,16 @@ func (s *Server) accountForFile(f deploy.MountedFile) {
 }
 
 // isUnexplained says that a mount serves no known purpose and may hold settings.
-func (s *Server) isUnexplained(m *deploy.Mount) bool {
+func (s *Server) isUnexplained(m *deployment.Mount) bool {
 	return m.Files == nil && !s.inOptions(m.Target) && !MayHoldData(*m) && !source.ConfigName.MatchString(m.Target) && !source.ConfigName.MatchString(m.Source) &&
-		!deploy.ConfigFolder.MatchString(m.Target) && !source.UnrelatedFile.MatchString(m.Target) && !HarmlessMount.MatchString(m.Target) &&
+		!deployment.ConfigFolder.MatchString(m.Target) && !source.UnrelatedFile.MatchString(m.Target) && !HarmlessMount.MatchString(m.Target) &&
 		(len(s.r.Files.List(m.At, m.Source)) == 0 || slices.ContainsFunc(s.r.Files.List(m.At, m.Source), func(name string) bool {
-			return source.IsConfig(name) && s.mayConfigure(deploy.MountedFile{Mount: m, Below: name})
+			return source.IsConfig(name) && s.mayConfigure(deployment.MountedFile{Mount: m, Below: name})
 		}))
 }
 
 // mayConfigure says that a mounted file is missing, or has something that can be a setting of the server.
-func (s *Server) mayConfigure(f deploy.MountedFile) bool {
+func (s *Server) mayConfigure(f deployment.MountedFile) bool {
 	d := s.r.Content(f)
 	if d == nil || s.Machine.Model == "rabbitmq" {
 		return true
@@ -343,7 +343,7 @@ func (s *Server) mayConfigure(f deploy.MountedFile) bool {
 }
 
 // accountForExamples names the examples that stand in for a container's files of variables.
-func (r *Reader) accountForExamples(c *deploy.Container, model string) {
+func (r *Reader) accountForExamples(c *deployment.Container, model string) {
 	for _, file := range c.Examples {
 		r.Log.Assume(model, source.Place{File: file, Line: 1, Col: 1}, "", "the file of variables is missing, so those of this example are assumed")
 	}
@@ -369,7 +369,7 @@ func misspeltPrefix(variable, model string) bool {
 }
 
 // readsFrom says that the server or a command reads a file of a mount.
-func (s *Server) readsFrom(m *deploy.Mount) bool {
+func (s *Server) readsFrom(m *deployment.Mount) bool {
 	return slices.ContainsFunc(slices.Concat(source.SortedKeys(s.Visited), source.SortedKeys(s.Trace.Files)),
 		func(name string) bool { return source.Within(name, m.Target) })
 }

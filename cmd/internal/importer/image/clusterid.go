@@ -17,7 +17,7 @@ func (s *Server) clusterID(env source.Items, p *product.Preset) source.Item {
 		if call.Name != "kafka-storage" || !call.Has("format") {
 			continue
 		}
-		if call.Has("--standalone") && len(deploy.LinksOf(deploy.Voters(s.Machine.Items))) > 1 {
+		if call.Has("--standalone") && len(deployment.LinksOf(deployment.Voters(s.Machine.Items))) > 1 {
 			s.r.Log.Assume("kafka", call.At, "--standalone", "the quorum starts with this one voter; the other controllers are simulated as if they had been added")
 		}
 		id := source.Item{Name: "kafka-storage", Value: call.Option("-t", "--cluster-id"), At: call.At}
@@ -41,12 +41,12 @@ func (s *Server) clusterID(env source.Items, p *product.Preset) source.Item {
 func (s *Server) generatesOwnID(id source.Item) bool {
 	return source.Unset(id.Value) && !s.TakesSecrets() && slices.ContainsFunc(s.Trace.Calls, generatesID) &&
 		!s.Env.Has("CLUSTER_ID") && !s.Env.Has("KAFKA_CLUSTER_ID") &&
-		!slices.ContainsFunc(s.Mounts, func(m deploy.Mount) bool { return m.Written != nil && s.inSharedVolume(m.Target) })
+		!slices.ContainsFunc(s.Mounts, func(m deployment.Mount) bool { return m.Written != nil && s.inSharedVolume(m.Target) })
 }
 
 // inSharedVolume says that a file is in a volume that other servers may mount.
 func (s *Server) inSharedVolume(name string) bool {
-	return slices.ContainsFunc(s.Mounts, func(m deploy.Mount) bool { return m.Durable && !s.IsPrivate(m) && source.Within(name, m.Target) })
+	return slices.ContainsFunc(s.Mounts, func(m deployment.Mount) bool { return m.Durable && !s.IsPrivate(m) && source.Within(name, m.Target) })
 }
 
 func generatesID(c *shell.Call) bool {
@@ -54,7 +54,7 @@ func generatesID(c *shell.Call) bool {
 }
 
 // IsPrivate says that a volume starts empty, and that no other pod or service mounts it.
-func (s *Server) IsPrivate(v deploy.Mount) bool {
+func (s *Server) IsPrivate(v deployment.Mount) bool {
 	if s.Network == nil || v.Volume == "" {
 		return v.PerPod
 	}

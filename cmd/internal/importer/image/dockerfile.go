@@ -26,13 +26,13 @@ type Build struct {
 // BuildOf reads build: of a Compose service.
 func BuildOf(service *source.Tree) Build {
 	t := service.Get("build")
-	b := Build{At: t.At, Context: deploy.WorkingDirectory.ReplaceAllString(cmp.Or(t.Str(), t.Str("context"), "."), "."),
+	b := Build{At: t.At, Context: deployment.WorkingDirectory.ReplaceAllString(cmp.Or(t.Str(), t.Str("context"), "."), "."),
 		target: t.Str("target"), inline: t.Get("dockerfile_inline"), args: map[string]string{}}
 	if strings.Contains(b.Context, "://") {
 		b.Context = source.UrlCredentials.ReplaceAllString(b.Context, "$1")
 	}
 	b.File = path.Join(b.Context, cmp.Or(t.Str("dockerfile"), service.Str("dockerfile"), "Dockerfile"))
-	for _, line := range deploy.VariableList(t.Get("args")).Items() {
+	for _, line := range deployment.VariableList(t.Get("args")).Items() {
 		if name, value, _ := strings.Cut(line.Text, "="); !source.Unset(value) {
 			b.args[name] = value
 		}
@@ -68,7 +68,7 @@ func instructions(text string, at source.Place) []shell.Word {
 }
 
 // Dockerfile reads the target stage of a Dockerfile. It returns nil if the file is not there.
-func (r *Reader) Dockerfile(b Build) *deploy.Image {
+func (r *Reader) Dockerfile(b Build) *deployment.Image {
 	text, at, ok := r.Files.Open(b.At, b.File)
 	if !ok && path.Base(b.File) == "Dockerfile" { // Docker falls back to this spelling
 		text, at, ok = r.Files.Open(b.At, path.Join(path.Dir(b.File), "dockerfile"))
@@ -79,7 +79,7 @@ func (r *Reader) Dockerfile(b Build) *deploy.Image {
 	if !ok || !r.Log.Admits(source.Settings, text, at) || !r.Log.Admits(source.Code, text, at) {
 		return nil
 	}
-	global := &deploy.Image{Args: map[string]string{}, Stages: map[string]*deploy.Image{}}
+	global := &deployment.Image{Args: map[string]string{}, Stages: map[string]*deployment.Image{}}
 	stage, stages := global, global.Stages
 	for _, line := range instructions(text, at) {
 		name, rest, _ := strings.Cut(strings.Replace(line.Text, "\t", " ", 1), " ")
@@ -92,7 +92,7 @@ func (r *Reader) Dockerfile(b Build) *deploy.Image {
 		if len(operands) == 0 { // an argument without a value
 			operands = []shell.Word{{Text: source.UnknownValue, At: line.At}}
 		}
-		stage = &deploy.Image{From: &source.Tree{Text: operands[0].Text, At: line.At}, Args: map[string]string{}}
+		stage = &deployment.Image{From: &source.Tree{Text: operands[0].Text, At: line.At}, Args: map[string]string{}}
 		base := stages[strings.ToLower(operands[0].Text)]
 		if base == nil {
 			base = r.nearbyBase(b, operands[0].Text)
@@ -115,7 +115,7 @@ func (r *Reader) Dockerfile(b Build) *deploy.Image {
 }
 
 // operands returns the operands of an instruction after substitution, without its flags.
-func operands(im *deploy.Image, rest shell.Word, b *source.Budget) []shell.Word {
+func operands(im *deployment.Image, rest shell.Word, b *source.Budget) []shell.Word {
 	t := &source.Tree{Text: rest.Text, At: rest.At, From: rest.At}
 	native.Interpolate(t, im.Args, b)
 	out := execForm(shell.Word{Text: t.Text, At: rest.At})
@@ -152,7 +152,7 @@ func shellForm(rest shell.Word) []shell.Word {
 	return []shell.Word{{Text: "sh", At: rest.At}, {Text: "-c", At: rest.At}, rest}
 }
 
-func (r *Reader) instruction(im *deploy.Image, b Build, global *deploy.Image, name string, rest shell.Word) {
+func (r *Reader) instruction(im *deployment.Image, b Build, global *deployment.Image, name string, rest shell.Word) {
 	operands := operands(im, rest, r.Budget)
 	if len(operands) == 0 && name != "ENTRYPOINT" {
 		return
@@ -183,7 +183,7 @@ func (r *Reader) instruction(im *deploy.Image, b Build, global *deploy.Image, na
 	case "COPY", "ADD":
 		r.copyInstruction(im, b, global, rest, operands)
 	case "RUN":
-		step := deploy.BuildStep{Command: shellForm(rest), Dir: im.Dir, Layers: len(im.Layers)}
+		step := deployment.BuildStep{Command: shellForm(rest), Dir: im.Dir, Layers: len(im.Layers)}
 		for _, name := range source.SortedKeys(im.Args) {
 			step.Env = append(step.Env, source.Item{Name: name, Value: im.Args[name], At: rest.At})
 		}
@@ -196,7 +196,7 @@ func (r *Reader) instruction(im *deploy.Image, b Build, global *deploy.Image, na
 }
 
 // copyInstruction reads COPY or ADD.
-func (r *Reader) copyInstruction(im *deploy.Image, b Build, global *deploy.Image, rest shell.Word, operands []shell.Word) {
+func (r *Reader) copyInstruction(im *deployment.Image, b Build, global *deployment.Image, rest shell.Word, operands []shell.Word) {
 	first := len(im.Layers)
 	for _, source := range operands[:len(operands)-1] {
 		if target, from := operands[len(operands)-1].Text, fromStage.FindStringSubmatch(rest.Text); from != nil {
@@ -213,7 +213,7 @@ func (r *Reader) copyInstruction(im *deploy.Image, b Build, global *deploy.Image
 var fromStage = lazyregexp.New(`--from=(\S+)`)
 
 // copyLayer adds the files of a source of COPY.
-func (r *Reader) copyLayer(im *deploy.Image, b Build, sourceName, target string) {
+func (r *Reader) copyLayer(im *deployment.Image, b Build, sourceName, target string) {
 	intoFolder, relative := strings.HasSuffix(target, "/") || strings.HasSuffix(target, "."), strings.HasPrefix(target, "$")
 	sources := []string{path.Join(b.Context, sourceName)}
 	if folder, glob := path.Split(sources[0]); strings.Contains(glob, "*") {
@@ -225,7 +225,7 @@ func (r *Reader) copyLayer(im *deploy.Image, b Build, sourceName, target string)
 		}
 	}
 	for _, source := range sources {
-		m := deploy.Mount{Target: im.Path(target), Source: source, At: b.At, Layer: true, Relative: relative || (im.Dir == "" && !path.IsAbs(target))}
+		m := deployment.Mount{Target: im.Path(target), Source: source, At: b.At, Layer: true, Relative: relative || (im.Dir == "" && !path.IsAbs(target))}
 		isFile := len(r.Files.List(b.At, source)) == 0 && ((path.Ext(source) != "" && source != ".") || r.Files.Exists(b.At, source))
 		sameName := path.Base(m.Target)+".sh" == path.Base(source) // a script that is installed without its ending
 		if isFile && (intoFolder || (path.Ext(source) != "" && !sameName && folderName.MatchString(m.Target))) {

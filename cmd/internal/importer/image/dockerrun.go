@@ -30,7 +30,7 @@ var runScalars = map[string]string{"--name": "container_name", "-h": "hostname",
 	"-w": "working_dir", "--workdir": "working_dir", "--cpus": "cpus"}
 
 // RunServices returns the containers that docker run starts, as Compose services.
-func RunServices(t *deploy.Trace) (out []source.Key) {
+func RunServices(t *deployment.Trace) (out []source.Key) {
 	for _, call := range t.Calls {
 		if i := slices.Index(shell.TextsOf(call.Args), "run"); call.ManagesContainers() && i >= 0 && i < 2 && !call.Has("compose") {
 			service := serviceOf(call.Args[i+1:], call.At)

@@ -35,7 +35,7 @@ var (
 const noServer i18n.Msg = "its command starts no server"
 
 // Identify finds out which server a container runs. If it runs none, model is "" and why says so.
-func (r *Reader) Identify(c *deploy.Container) (model, role string, why i18n.Msg) {
+func (r *Reader) Identify(c *deployment.Container) (model, role string, why i18n.Msg) {
 	name, tag := source.SplitImage(c.Image.Str())
 	base, t := path.Base(name), r.TraceOf(c)
 	switch role, _ := RocketStart(t); {
@@ -59,7 +59,7 @@ func (r *Reader) Identify(c *deploy.Container) (model, role string, why i18n.Msg
 }
 
 // identifyByImage is Identify for a container whose commands start no known program.
-func identifyByImage(c *deploy.Container, name, tag, base string) (model, role string, why i18n.Msg) {
+func identifyByImage(c *deployment.Container, name, tag, base string) (model, role string, why i18n.Msg) {
 	known := c.KnownImage()
 	if known != nil {
 		model = known.Model
@@ -78,7 +78,7 @@ func identifyByImage(c *deploy.Container, name, tag, base string) (model, role s
 }
 
 // roleIn is Identify for a container whose image has a product.
-func roleIn(c *deploy.Container, model, tag, base string) (_, role string, why i18n.Msg) {
+func roleIn(c *deployment.Container, model, tag, base string) (_, role string, why i18n.Msg) {
 	t, known := c.Trace, c.KnownImage()
 	started := mayStartServer(c, t, known) // the part that was not read may start it
 	configured := c.Count(BrokerVariable)+c.Count(KeeperVariable) > 1 || c.Count(NodeVariable) > 0
@@ -104,13 +104,13 @@ func roleIn(c *deploy.Container, model, tag, base string) (_, role string, why i
 }
 
 // mayStartServer says that the image's own command runs, or that a part which was not read may start the server.
-func mayStartServer(c *deploy.Container, t *deploy.Trace, known *product.Preset) bool {
+func mayStartServer(c *deployment.Container, t *deployment.Trace, known *product.Preset) bool {
 	return (len(c.Entrypoint)+len(c.Command) == 0 && (known == nil || !known.NoCommand)) || t.Find(shell.StartsImage) != nil ||
 		(len(t.Problems) > 0 && !product.Companion.MatchString(c.Name))
 }
 
 // endsWithFormatting says that the last command formats Kafka's storage.
-func endsWithFormatting(t *deploy.Trace) bool {
+func endsWithFormatting(t *deployment.Trace) bool {
 	return len(t.Calls) > 0 && t.Calls[len(t.Calls)-1].Name == "kafka-storage" && !t.Calls[len(t.Calls)-1].Setup && len(t.Missing) == 0
 }
 
@@ -124,8 +124,8 @@ var (
 
 // MarkNonServers marks the services that only resemble a server, in a project that certainly has such a server.
 // Applications and tools often have the broker's name, port or variables.
-func (r *Reader) MarkNonServers(containers map[string]*deploy.Container) {
-	certain, images, guessed := map[string]bool{}, map[string]bool{}, map[*deploy.Container]string{}
+func (r *Reader) MarkNonServers(containers map[string]*deployment.Container) {
+	certain, images, guessed := map[string]bool{}, map[string]bool{}, map[*deployment.Container]string{}
 	for _, name := range source.SortedKeys(containers) {
 		c := containers[name]
 		switch model, role, _ := r.Identify(c); {
@@ -146,7 +146,7 @@ func (r *Reader) MarkNonServers(containers map[string]*deploy.Container) {
 }
 
 // guessProduct finds the product of an image that is not known, by its name, variables, data directory and ports.
-func guessProduct(c *deploy.Container, name, tag string) string {
+func guessProduct(c *deployment.Container, name, tag string) string {
 	if len(c.CommonFiles) > 0 && !shell.ServerLike.MatchString(name+" "+c.Name) {
 		own := *c
 		own.Env = slices.DeleteFunc(slices.Clone(c.Env), func(it source.Item) bool { return slices.Contains(c.CommonFiles, it.At.File) })
@@ -171,7 +171,7 @@ func guessProduct(c *deploy.Container, name, tag string) string {
 }
 
 // namingWords returns the words that may name the product of a container, and whether its image has no telling name.
-func namingWords(c *deploy.Container, name, tag string) (string, bool) {
+func namingWords(c *deployment.Container, name, tag string) (string, bool) {
 	base := path.Base(name)
 	if model := product.Name.FindString(tag); model != "" && BrokerPort.MatchString(c.Ports) && !product.Companion.MatchString(tag) {
 		base += " " + model // one repository holds several images
@@ -188,14 +188,14 @@ func namingWords(c *deploy.Container, name, tag string) (string, bool) {
 }
 
 // isClient says that the name or the variables of a container are those of a tool or an application.
-func isClient(c *deploy.Container, nameless, member bool) bool {
+func isClient(c *deployment.Container, nameless, member bool) bool {
 	return (product.Companion.MatchString(c.Name) && ((nameless && c.Count(BrokerVariable) < 4) || c.Count(BrokerVariable) < 2)) ||
 		(!member && c.Count(clientVariable) > 0 && c.Count(BrokerVariable)+c.Count(NodeVariable) == 0)
 }
 
 // guess is a container whose image is not known.
 type guess struct {
-	c         *deploy.Container
+	c         *deployment.Container
 	name, tag string // of the image
 	base      string // the words that may name its product
 	nameless  bool   // the name of the image says nothing
@@ -217,15 +217,15 @@ func (g guess) calledAfter(model string) bool {
 }
 
 func (g guess) mounts(dir string) bool {
-	return slices.ContainsFunc(g.c.Mounts, func(m deploy.Mount) bool { return strings.Contains(m.Target, dir) })
+	return slices.ContainsFunc(g.c.Mounts, func(m deployment.Mount) bool { return strings.Contains(m.Target, dir) })
 }
 
 func (g guess) hasFile(pattern *lazyregexp.Regexp) bool {
-	return slices.ContainsFunc(g.c.Mounts, func(m deploy.Mount) bool { return !m.Layer && pattern.MatchString(m.Target) })
+	return slices.ContainsFunc(g.c.Mounts, func(m deployment.Mount) bool { return !m.Layer && pattern.MatchString(m.Target) })
 }
 
 func (g guess) isZooKeeper() bool {
-	configured := slices.ContainsFunc(g.c.Mounts, func(m deploy.Mount) bool { return !m.Layer && keeperFile.MatchString(path.Base(m.Source)) })
+	configured := slices.ContainsFunc(g.c.Mounts, func(m deployment.Mount) bool { return !m.Layer && keeperFile.MatchString(path.Base(m.Source)) })
 	hinted := g.calledAfter("zookeeper") || (configured && !g.hasPort("909")) || g.c.Count(KeeperVariable) > 0
 	return g.named("zookeeper", "2181") || (hinted && g.c.Count(BrokerVariable) == 0)
 }
@@ -274,7 +274,7 @@ var (
 
 // resembles returns the product of whose servers a container has the image, the variables or the port, or "". why is the
 // reason for which it is no server.
-func resembles(c *deploy.Container, why i18n.Msg) string {
+func resembles(c *deployment.Container, why i18n.Msg) string {
 	switch port := serverPort.FindString(c.Ports); {
 	case c.Job:
 		return ""
@@ -298,15 +298,15 @@ func resembles(c *deploy.Container, why i18n.Msg) string {
 }
 
 // mountsBrokerFile says that a container has a broker's image and its file of settings, and is no tool.
-func mountsBrokerFile(c *deploy.Container) bool {
+func mountsBrokerFile(c *deployment.Container) bool {
 	return c.KnownImage() != nil && c.KnownImage().Model != "zookeeper" && !product.Companion.MatchString(c.Name) &&
 		!slices.ContainsFunc(c.Trace.Calls, (*shell.Call).IsTool) &&
-		slices.ContainsFunc(c.Mounts, func(m deploy.Mount) bool { return slices.Contains(usualFiles, path.Base(m.Target)) }) &&
+		slices.ContainsFunc(c.Mounts, func(m deployment.Mount) bool { return slices.Contains(usualFiles, path.Base(m.Target)) }) &&
 		c.Trace.Find(shell.StartsRocketMQ) == nil
 }
 
 // hasBrokerVariables says that a container has several variables of a Kafka broker to itself, and is no tool.
-func hasBrokerVariables(c *deploy.Container) bool {
+func hasBrokerVariables(c *deployment.Container) bool {
 	return c.Count(BrokerVariable) > 2 && len(c.CommonFiles) == 0 && !product.Companion.MatchString(c.Name+" "+c.Image.Str()) &&
 		!slices.ContainsFunc(c.Trace.Calls, (*shell.Call).IsTool)
 }

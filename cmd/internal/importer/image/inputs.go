@@ -81,7 +81,7 @@ func scriptInputs(f source.File, others []string) (inputs source.Items) {
 
 // EvaluateScript evaluates a script that is run by hand. Its inputs have unknown values, unless that hides a container which it
 // starts without them, as an unknown list of options does.
-func (r *Reader) EvaluateScript(f source.File) *deploy.Container {
+func (r *Reader) EvaluateScript(f source.File) *deployment.Container {
 	bare := r.trial().RunScript(f, nil)
 	inputs := scriptInputs(f, bare.Trace.Scripts)
 	unknown := inputs
@@ -94,8 +94,8 @@ func (r *Reader) EvaluateScript(f source.File) *deploy.Container {
 }
 
 // RunScript evaluates a script that is run by hand, with unknown values for some of its inputs.
-func (r *Reader) RunScript(f source.File, unknown source.Items) *deploy.Container {
-	h := &deploy.Container{Name: filepath.Base(f.At.File), At: f.At, Beside: f.At, Inputs: unknown}
+func (r *Reader) RunScript(f source.File, unknown source.Items) *deployment.Container {
+	h := &deployment.Container{Name: filepath.Base(f.At.File), At: f.At, Beside: f.At, Inputs: unknown}
 	r.TraceOf(h)
 	count := 0
 	for _, it := range unknown {
@@ -109,7 +109,7 @@ func (r *Reader) RunScript(f source.File, unknown source.Items) *deploy.Containe
 }
 
 // namedImages counts the containers of docker run whose image is named after a broker.
-func namedImages(h *deploy.Container) int {
+func namedImages(h *deployment.Container) int {
 	return len(slices.DeleteFunc(RunServices(h.Trace), func(s source.Key) bool { return !shell.ServerLike.MatchString(s.Value.Str("image")) }))
 }
 

@@ -118,7 +118,7 @@ func (s *Server) completeKafkaDefaults(p *product.Preset, withVariables bool) {
 	if it := m.Items.Find("process.roles"); it != nil && it.Value == "combined" {
 		it.Value = "broker,controller"
 	}
-	if p.OwnFolder == "id" && deploy.BrokerID(m) == "" && !s.Pod {
+	if p.OwnFolder == "id" && deployment.BrokerID(m) == "" && !s.Pod {
 		m.Defaults = append(m.Defaults, p.Items("broker.id=1", s.ImageAt())...)
 	}
 	if p.Name == "bitnami/kafka" && withVariables {
@@ -137,7 +137,7 @@ func (s *Server) kafkaDisk(p *product.Preset, withVariables bool, all source.Ite
 		if s.MissedDir != "" && s.Preset.OwnFolder == "hostname" {
 			s.MissedDir += "-HOSTNAME"
 		}
-		if s.Preset.OwnFolder == "hostname" && m.Disk == deploy.DiskKept && s.Hostname == "" && !s.Numbered {
+		if s.Preset.OwnFolder == "hostname" && m.Disk == deployment.DiskKept && s.Hostname == "" && !s.Numbered {
 			s.r.Log.Assume("kafka", s.At, s.Name,
 				"the image names the data directory after the host name, so a recreated container does not find the data in its volume; set KAFKA_LOG_DIRS")
 		}
@@ -148,8 +148,8 @@ func (s *Server) kafkaDisk(p *product.Preset, withVariables bool, all source.Ite
 func (s *Server) describeStockImage(p *product.Preset, env, all source.Items) {
 	m := s.Machine
 	m.Stock = s.Preset.Name != "" && s.Built == nil && len(s.Trace.Calls) == 0 &&
-		!slices.ContainsFunc(s.Mounts, func(v deploy.Mount) bool { return libraryMount.MatchString(v.Target) })
-	if m.Stock && s.Network != nil && !s.LacksFiles() && p.Port != "" && deploy.Voters(all) == nil {
+		!slices.ContainsFunc(s.Mounts, func(v deployment.Mount) bool { return libraryMount.MatchString(v.Target) })
+	if m.Stock && s.Network != nil && !s.LacksFiles() && p.Port != "" && deployment.Voters(all) == nil {
 		m.Port = cmp.Or(all.Get("port"), env.Get("KAFKA_PORT"), env.Get("KAFKA_PORT_NUMBER"), p.Port)
 		m.AsksForPort = env.Has("PORT_COMMAND") || s.MountAt("/var/run/docker.sock") != nil
 	}
@@ -158,7 +158,7 @@ func (s *Server) describeStockImage(p *product.Preset, env, all source.Items) {
 
 // namesNoCoordinator says that settings choose neither KRaft nor ZooKeeper.
 func namesNoCoordinator(all source.Items) bool {
-	return !all.Has("process.roles") && !all.Has("zookeeper.connect") && deploy.Voters(all) == nil
+	return !all.Has("process.roles") && !all.Has("zookeeper.connect") && deployment.Voters(all) == nil
 }
 
 // isScriptVariable says that a variable serves only the scripts of an unknown image.
@@ -234,9 +234,9 @@ var bundlesZooKeeper = lazyregexp.New(`spotify/kafka(:|$)|fast-data-dev(:[0-3]|$
 // unknown image, a port or a volume only suggests it.
 func (s *Server) addEmbeddedZooKeeper(p *product.Preset) bool {
 	m := s.Machine
-	keeper := &deploy.Machine{Model: m.Model, Role: "zookeeper", Name: m.Name, Host: m.Name, Count: 1, Hosts: m.Hosts, At: m.At, Network: m.Network}
+	keeper := &deployment.Machine{Model: m.Model, Role: "zookeeper", Name: m.Name, Host: m.Name, Count: 1, Hosts: m.Hosts, At: m.At, Network: m.Network}
 	if s.Trace.Find(shell.StartsZooKeeper) == nil && !bundlesZooKeeper.MatchString(s.Image.Str()) {
-		volume := slices.IndexFunc(s.Mounts, func(v deploy.Mount) bool { return MayHoldData(v) && !mayHoldOwnData(s.Container, v) })
+		volume := slices.IndexFunc(s.Mounts, func(v deployment.Mount) bool { return MayHoldData(v) && !mayHoldOwnData(s.Container, v) })
 		if p.Name != "" || m.Items.Has("zookeeper.connect") || m.Items.Has("process.roles") || (volume < 0 && !strings.Contains(s.Ports, ":2181")) {
 			return false
 		}
@@ -253,7 +253,7 @@ func (s *Server) addEmbeddedZooKeeper(p *product.Preset) bool {
 // defaultRoles makes a server a combined KRaft node if nothing names its coordinators and its image suggests so.
 func (s *Server) defaultRoles(p *product.Preset) {
 	m := s.Machine
-	if all := slices.Concat(m.Defaults, m.Items); all.Has("process.roles") || all.Has("zookeeper.connect") || deploy.Voters(all) != nil || s.Linked {
+	if all := slices.Concat(m.Defaults, m.Items); all.Has("process.roles") || all.Has("zookeeper.connect") || deployment.Voters(all) != nil || s.Linked {
 		return
 	}
 	kraft := strings.Contains(strings.ToLower(s.Image.Str()+s.Tagged.Str()), "kraft") || s.Count(kraftVariable) > 0
@@ -354,7 +354,7 @@ func (s *Server) kafkaFileOf(start *shell.Call) (withVariables bool) {
 		return !s.readBrokerFile(f) || generated
 	}
 	if !s.sampleFile(name) && !generated {
-		s.r.Out.Missing = append(s.r.Out.Missing, deploy.Missing{At: start.At, File: name, Machine: s.Machine})
+		s.r.Out.Missing = append(s.r.Out.Missing, deployment.Missing{At: start.At, File: name, Machine: s.Machine})
 		return true
 	}
 	return generated
@@ -366,7 +366,7 @@ var (
 )
 
 // dockerWrapper returns the call of the class with which Apache's image turns its variables into settings, or nil.
-func dockerWrapper(t *deploy.Trace) *shell.Call {
+func dockerWrapper(t *deployment.Trace) *shell.Call {
 	for _, c := range t.Calls {
 		if !c.Setup && !c.Hook && c.Has("kafka.docker.KafkaDockerWrapper") {
 			return c
@@ -376,7 +376,7 @@ func dockerWrapper(t *deploy.Trace) *shell.Call {
 }
 
 // addsVariables says that the image writes its variables into f, which is one of preset.Files.
-func (s *Server) addsVariables(p *product.Preset, f deploy.MountedFile) bool {
+func (s *Server) addsVariables(p *product.Preset, f deployment.MountedFile) bool {
 	if p.ExclusiveSince == "" || (f.Written != nil && len(s.Inits) == 0) { // a script can change the file after the setup
 		return true
 	}
@@ -393,7 +393,7 @@ func (s *Server) readsOwnVariables() bool {
 }
 
 // readBrokerFile reads the server's properties file, and reports whether it is there.
-func (s *Server) readBrokerFile(f deploy.MountedFile) bool {
+func (s *Server) readBrokerFile(f deployment.MountedFile) bool {
 	d := s.Load(f)
 	if d == nil {
 		return false
@@ -404,7 +404,7 @@ func (s *Server) readBrokerFile(f deploy.MountedFile) bool {
 	if d.Base == "" {
 		s.Machine.Defaults = nil
 	} else if !s.sampleFile(d.Base) && s.Preset.Name == "" {
-		s.r.Out.Missing = append(s.r.Out.Missing, deploy.Missing{At: f.At, File: source.Revealed(d.Base), Machine: s.Machine})
+		s.r.Out.Missing = append(s.r.Out.Missing, deployment.Missing{At: f.At, File: source.Revealed(d.Base), Machine: s.Machine})
 	}
 	text := "\n" + d.Text()
 	s.Machine.Defaults = slices.DeleteFunc(s.Machine.Defaults, func(it source.Item) bool { // sed has removed the sample's line
@@ -422,7 +422,7 @@ func (s *Server) readBrokerFile(f deploy.MountedFile) bool {
 // sampleBehind returns the sample file from which an unknown program has made a document, or "".
 func (s *Server) sampleBehind(d *source.Document) string {
 	for _, c := range s.Trace.Calls {
-		if c.At == d.Start() && !deploy.Understood(c) && d.Text() == source.Opaque+"\n" {
+		if c.At == d.Start() && !deployment.Understood(c) && d.Text() == source.Opaque+"\n" {
 			// no file of the user replaces it
 			if i := slices.IndexFunc(shell.TextsOf(c.Args), shell.SampleFile.MatchString); i >= 0 &&
 				cmp.Or(s.r.ShellOf(s.Container, nil).Find(c.Args[i].Text), d).Text() == d.Text() {

@@ -15,7 +15,7 @@ import (
 )
 
 // Content reads a mounted file. It returns nil if the file is not there.
-func (r *Reader) Content(f deploy.MountedFile) *source.Document {
+func (r *Reader) Content(f deployment.MountedFile) *source.Document {
 	switch t := f.Files[f.Below]; {
 	case f.Written != nil && f.Below == "":
 		return f.Written
@@ -27,8 +27,8 @@ func (r *Reader) Content(f deploy.MountedFile) *source.Document {
 	case !r.Files.Exists(f.At, f.Name()) && r.Files.Refused(f.At, f.Name()): // no other file stands in for it
 		return nil
 	}
-	paths := discover.NearbyPaths(f.Name())
-	if f.Layer || (f.Below != "" && (len(r.Files.List(f.At, f.Source)) > 0 || !deploy.ConfigFolder.MatchString(f.Target))) {
+	paths := nearby.NearbyPaths(f.Name())
+	if f.Layer || (f.Below != "" && (len(r.Files.List(f.At, f.Source)) > 0 || !deployment.ConfigFolder.MatchString(f.Target))) {
 		paths = paths[:1]
 	}
 	if folder := r.nearby.MovedFolder(f); len(paths) > 1 && folder != "" {
@@ -44,9 +44,9 @@ func (r *Reader) Content(f deploy.MountedFile) *source.Document {
 }
 
 // substitutePaths adds the files in the repository that can stand for a missing one.
-func (r *Reader) substitutePaths(f deploy.MountedFile, paths []string) []string {
+func (r *Reader) substitutePaths(f deployment.MountedFile, paths []string) []string {
 	for _, up := range []string{"../", "../../", "../../../", "../../../../"} { // a path on the author's machine can end with that in the repository
-		for _, ending := range discover.NearbyPaths(f.Name())[1:] {
+		for _, ending := range nearby.NearbyPaths(f.Name())[1:] {
 			if path.IsAbs(f.Name()) && strings.Contains(ending, "/") && r.Files.Exists(f.At, up+ending) {
 				paths = append(paths, up+ending)
 			}
@@ -57,7 +57,7 @@ func (r *Reader) substitutePaths(f deploy.MountedFile, paths []string) []string 
 }
 
 // openFirst returns the first of some paths that exists, with a warning if it is not that of f.
-func (r *Reader) openFirst(f deploy.MountedFile, paths []string) *source.Document {
+func (r *Reader) openFirst(f deployment.MountedFile, paths []string) *source.Document {
 	for _, name := range paths {
 		if text, at, ok := r.Files.Open(f.At, name); ok {
 			if name != f.Name() {
@@ -75,9 +75,9 @@ func (r *Reader) openFirst(f deploy.MountedFile, paths []string) *source.Documen
 // scriptOutput returns a missing file as a script beside the mount's definition writes it, or nil. Of the written files, one
 // must share a longer ending with its path than all others. Among scripts, one that was given is preferred, and then the one
 // that writes the most files.
-func (r *Reader) scriptOutput(f deploy.MountedFile) *source.Document {
+func (r *Reader) scriptOutput(f deployment.MountedFile) *source.Document {
 	defer r.Files.Searching()()
-	var best deploy.Mount
+	var best deployment.Mount
 	highest, ties := []int{0}, 0
 	for _, name := range r.Files.List(f.At, ".") {
 		if path.Ext(name) != ".sh" {
@@ -107,7 +107,7 @@ func (r *Reader) scriptOutput(f deploy.MountedFile) *source.Document {
 }
 
 // writtenBy returns the files that a script writes if it is run by hand.
-func (r *Reader) writtenBy(script string) []deploy.Mount {
+func (r *Reader) writtenBy(script string) []deployment.Mount {
 	if _, known := r.scriptOutputs[script]; !known {
 		r.scriptOutputs[script] = nil // the script may itself need a missing file
 		if f := r.Files.FromDisk(script); !f.At.IsZero() {
@@ -125,7 +125,7 @@ var (
 
 // ConfigFiles lists the mounted files that look like configuration or scripts, and the folders that may hold such
 // files but could not be listed.
-func (r *Reader) ConfigFiles(c *deploy.Container) (files []deploy.MountedFile, unlisted []*deploy.Mount) {
+func (r *Reader) ConfigFiles(c *deployment.Container) (files []deployment.MountedFile, unlisted []*deployment.Mount) {
 	for i := range c.Mounts {
 		m := &c.Mounts[i]
 		var names []string
@@ -145,7 +145,7 @@ func (r *Reader) ConfigFiles(c *deploy.Container) (files []deploy.MountedFile, u
 			}
 		}
 		for _, name := range names {
-			f := deploy.MountedFile{Mount: m, Below: name}
+			f := deployment.MountedFile{Mount: m, Below: name}
 			if top, _ := c.File(f.Path()); top.Mount != m && top.Below == "" { // another file hides it
 				continue
 			}
@@ -158,13 +158,13 @@ func (r *Reader) ConfigFiles(c *deploy.Container) (files []deploy.MountedFile, u
 }
 
 // isOtherFolder says that a mounted folder is none for configuration.
-func (r *Reader) isOtherFolder(m *deploy.Mount) bool {
-	return m.Files == nil && !deploy.ConfigFolder.MatchString(m.Target) &&
-		(m.Layer || !deploy.ConfigFolder.MatchString(m.Source) || !r.Files.Exists(m.At, m.Source+"/broker.conf"))
+func (r *Reader) isOtherFolder(m *deployment.Mount) bool {
+	return m.Files == nil && !deployment.ConfigFolder.MatchString(m.Target) &&
+		(m.Layer || !deployment.ConfigFolder.MatchString(m.Source) || !r.Files.Exists(m.At, m.Source+"/broker.conf"))
 }
 
 // filesOf returns the files of a mounted folder and of its conf.d.
-func (r *Reader) filesOf(m *deploy.Mount) []string {
+func (r *Reader) filesOf(m *deployment.Mount) []string {
 	if m.Files != nil || m.Written != nil {
 		return source.SortedKeys(m.Files)
 	}
@@ -176,26 +176,26 @@ func (r *Reader) filesOf(m *deploy.Mount) []string {
 		return names
 	}
 	return slices.DeleteFunc(slices.Clone(usualFiles), func(name string) bool {
-		return r.Content(deploy.MountedFile{Mount: m, Below: name}) == nil
+		return r.Content(deployment.MountedFile{Mount: m, Below: name}) == nil
 	})
 }
 
 var notData = lazyregexp.New(`(?i)\.\w{2,10}$|^/etc/|/(conf|config|secrets|certs?|logs?|scripts|plugins|initdb)(/|$)`)
 
 // MayHoldData says that a mount outlives its container, and is not known to serve another purpose.
-func MayHoldData(m deploy.Mount) bool { return m.Durable && !notData.MatchString(m.Target) }
+func MayHoldData(m deployment.Mount) bool { return m.Durable && !notData.MatchString(m.Target) }
 
 var zooKeeperName = lazyregexp.New(`(?i)zoo|zk`)
 
 // mayHoldOwnData is mayHoldData without the directory of a ZooKeeper server that is embedded in a broker's container.
-func mayHoldOwnData(c *deploy.Container, m deploy.Mount) bool {
+func mayHoldOwnData(c *deployment.Container, m deployment.Mount) bool {
 	return MayHoldData(m) && (path.Base(m.Target) != "zookeeper" || zooKeeperName.MatchString(c.Name+c.Image.Str()+shell.Joined(c.CommandLine())))
 }
 
 // diskOf says whether the data outlive the container. They are in all of dirs, if the settings name any, or else in
 // the first of the image's usual directories. A volume at another of those is assumed to hold them, and so is, if no
 // directory is known, any volume that is not for something else.
-func diskOf(c *deploy.Container, dirs, usual []string) deploy.Disk {
+func diskOf(c *deployment.Container, dirs, usual []string) deployment.Disk {
 	c.DataDir = source.FirstOr(slices.Concat(dirs, usual), "")
 	var kept bool
 	switch {
@@ -203,7 +203,7 @@ func diskOf(c *deploy.Container, dirs, usual []string) deploy.Disk {
 		kept = !slices.ContainsFunc(dirs, func(dir string) bool { return !c.Durable(dir) })
 		if known, open := strings.CutSuffix(dirs[0], source.UnknownValue); open && !kept && len(dirs) == 1 && c.Durable(known) { // the rest may begin with a slash
 			kept, c.AssumedVolume = true, c.VolumeAt(known)
-		} else if i := slices.IndexFunc(c.Mounts, func(m deploy.Mount) bool { return MayHoldData(m) && deploy.MayBeWithin(dirs[0], m.Target) }); i >= 0 && !kept {
+		} else if i := slices.IndexFunc(c.Mounts, func(m deployment.Mount) bool { return MayHoldData(m) && deployment.MayBeWithin(dirs[0], m.Target) }); i >= 0 && !kept {
 			kept, c.AssumedVolume = true, &c.Mounts[i]
 		}
 	case len(usual) > 0:
@@ -213,7 +213,7 @@ func diskOf(c *deploy.Container, dirs, usual []string) deploy.Disk {
 			c.AssumedVolume = c.VolumeAt(usual[i])
 		}
 	default:
-		if i := slices.IndexFunc(c.Mounts, func(m deploy.Mount) bool { return mayHoldOwnData(c, m) }); i >= 0 {
+		if i := slices.IndexFunc(c.Mounts, func(m deployment.Mount) bool { return mayHoldOwnData(c, m) }); i >= 0 {
 			kept, c.AssumedVolume = true, &c.Mounts[i]
 		}
 	}
@@ -223,16 +223,16 @@ func diskOf(c *deploy.Container, dirs, usual []string) deploy.Disk {
 		for _, dir := range source.Distinct(append([]string{c.DataDir}, dirs...)) {
 			c.NameVolume(dir)
 		}
-		return deploy.DiskKept
+		return deployment.DiskKept
 	}
 	if known := append(slices.Clone(dirs), usual...); len(known) > 0 && slices.ContainsFunc(c.Mounts, MayHoldData) {
 		c.MissedDir = known[0]
 	}
-	return deploy.DiskLost
+	return deployment.DiskLost
 }
 
 // identifyStore notes the volume and the folder that hold the data.
-func identifyStore(c *deploy.Container, dirs, usual []string) {
+func identifyStore(c *deployment.Container, dirs, usual []string) {
 	for _, dir := range slices.Concat(dirs, usual) {
 		if m := c.VolumeAt(dir); m != nil && m.Store != "" && c.Store == "" && !source.Unset(dir) && (len(dirs) == 0 || slices.Contains(dirs, dir)) {
 			c.Store, c.StoreAt = path.Join(m.Store, dir[len(m.Target):]), m.At

@@ -17,9 +17,9 @@ import (
 
 // nearbyImage looks for the Dockerfile of an unknown image on the command line and in the repository of the file that
 // uses the image. It returns the container as that Dockerfile builds it, or nil.
-func (r *Reader) nearbyImage(c *deploy.Container, model, role string) *deploy.Container {
+func (r *Reader) nearbyImage(c *deployment.Container, model, role string) *deployment.Container {
 	name, _ := source.SplitImage(c.Image.Str())
-	var fallback *deploy.Container
+	var fallback *deployment.Container
 	var fallbackUsed map[source.Place]bool
 	used := r.Files.Used // a Dockerfile that is only tried does not count as read
 	for _, file := range r.nearby.Dockerfiles(c.At, c.Name, model+"-"+role, path.Base(name),
@@ -29,7 +29,7 @@ func (r *Reader) nearbyImage(c *deploy.Container, model, role string) *deploy.Co
 		if im == nil {
 			continue
 		}
-		alone, built := &deploy.Container{At: c.At}, c.Instance(c.Hostname)
+		alone, built := &deployment.Container{At: c.At}, c.Instance(c.Hostname)
 		im.Apply(alone)
 		im.Apply(built)
 		m, as, _ := r.Identify(alone)
@@ -64,10 +64,12 @@ var ServerStart = map[string]*lazyregexp.Regexp{"kafka": lazyregexp.New(`kafka-s
 	"rabbitmq": lazyregexp.New(`(?m)rabbitmq-server( |$)`)}
 
 // ScriptsOf returns the text of the scripts that the commands of a container run.
-func (r *Reader) ScriptsOf(c *deploy.Container) string { return strings.Join(r.TraceOf(c).Scripts, "") }
+func (r *Reader) ScriptsOf(c *deployment.Container) string {
+	return strings.Join(r.TraceOf(c).Scripts, "")
+}
 
 // withContext reads a Dockerfile with the context in which most of the files that it copies exist.
-func (r *Reader) withContext(near source.Place, file string) (best *deploy.Image) {
+func (r *Reader) withContext(near source.Place, file string) (best *deployment.Image) {
 	defer r.Files.Searching()()
 	dir, most := path.Dir(file), -1
 	contexts := []string{dir, dir + "/..", dir + "/../..", dir + "/../../.."}
@@ -79,7 +81,7 @@ func (r *Reader) withContext(near source.Place, file string) (best *deploy.Image
 		if im == nil {
 			return nil
 		}
-		lacking := slices.DeleteFunc(slices.Clone(im.Layers), func(m deploy.Mount) bool {
+		lacking := slices.DeleteFunc(slices.Clone(im.Layers), func(m deployment.Mount) bool {
 			return r.Files.Exists(near, m.Source) || len(r.Files.List(near, m.Source)) > 0
 		})
 		if found := len(im.Layers) - len(lacking); found > most {
@@ -93,7 +95,7 @@ func (r *Reader) withContext(near source.Place, file string) (best *deploy.Image
 }
 
 // nearbyBase returns the base image of a Dockerfile if a folder of its name in the repository builds it, or else nil.
-func (r *Reader) nearbyBase(b Build, from string) *deploy.Image {
+func (r *Reader) nearbyBase(b Build, from string) *deployment.Image {
 	name, _ := source.SplitImage(from)
 	if !product.BrokerWord.MatchString(strings.ReplaceAll(name, "-mq", "mq")) || product.PresetFor("image", name) != nil || r.bases >= source.MaxDepth {
 		return nil
@@ -101,8 +103,8 @@ func (r *Reader) nearbyBase(b Build, from string) *deploy.Image {
 	r.bases++
 	defer func() { r.bases-- }()
 	for _, file := range r.nearby.Dockerfiles(b.At, path.Base(name)) {
-		if (discover.DockerfileName(file) == path.Base(name) ||
-			(strings.Contains(discover.DockerfileName(file), "base") && strings.Contains(path.Base(name), "base"))) &&
+		if (nearby.DockerfileName(file) == path.Base(name) ||
+			(strings.Contains(nearby.DockerfileName(file), "base") && strings.Contains(path.Base(name), "base"))) &&
 			!strings.HasSuffix(path.Clean(b.File), path.Join(path.Base(name), "Dockerfile")) && file != path.Clean(b.File) {
 			return r.withContext(b.At, file)
 		}

@@ -49,7 +49,7 @@ func (s *Server) impliedKeystore() source.Items {
 		return source.Items{{Name: it.Name, Value: "/etc/kafka/secrets/" + it.Value, At: it.At}}
 	}
 	protocols := "," + strings.ReplaceAll(s.Machine.Items.Get("listener.security.protocol.map"), "SASL_", "")
-	if s.Preset.Name != "bitnami/kafka" || !slices.ContainsFunc(deploy.ListenersOf(s.Machine.Items.Get("listeners")), func(l deploy.Listener) bool {
+	if s.Preset.Name != "bitnami/kafka" || !slices.ContainsFunc(deployment.ListenersOf(s.Machine.Items.Get("listeners")), func(l deployment.Listener) bool {
 		name := strings.TrimPrefix(l.Name, "SASL_")
 		return strings.Contains(protocols, ","+name+":SSL") || (protocols == "," && name == "SSL")
 	}) {

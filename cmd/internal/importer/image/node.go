@@ -43,7 +43,7 @@ func (s *Server) describeNode(env source.Items) {
 			mentions = append(mentions, shell.Joined(call.Args))
 			target, own := JoinTarget(call)
 			if id, host, _ := strings.Cut(target, "@"); own && host != "" {
-				n.Targets = append(n.Targets, deploy.Link{ID: id, Host: host, Item: source.Item{Name: "join_cluster", At: call.At}})
+				n.Targets = append(n.Targets, deployment.Link{ID: id, Host: host, Item: source.Item{Name: "join_cluster", At: call.At}})
 			}
 		}
 	}
@@ -69,7 +69,7 @@ func (s *Server) nameNode(name string, plain, longNames bool) {
 			n.Name = name + "@" + strings.Split(s.Hostname, ".")[0]
 		}
 	default:
-		n.Random = plain && s.Network.Namespace != deploy.HostNamespace
+		n.Random = plain && s.Network.Namespace != deployment.HostNamespace
 	}
 }
 
@@ -78,11 +78,11 @@ func (s *Server) readJoinVariables(env source.Items, name string) {
 	n := &s.Machine.Node
 	if it := env.Find("RABBITMQ_CLUSTER_NODE_NAME"); it != nil && s.Preset.Name == "bitnami/rabbitmq" && it.Value != "" && it.Value != name {
 		id, host, _ := strings.Cut(it.Value, "@")
-		n.Targets = append(n.Targets, deploy.Link{ID: id, Host: cmp.Or(host, id), Item: *it})
+		n.Targets = append(n.Targets, deployment.Link{ID: id, Host: cmp.Or(host, id), Item: *it})
 	}
 	if it := env.Find("CLUSTER_WITH"); it != nil && s.UnknownImage() && len(n.Targets) == 0 &&
-		deploy.HostLabel.MatchString(it.Value) && !deploy.AnswersTo(s.Hosts, it.Value) {
-		n.Targets = append(n.Targets, deploy.Link{ID: "rabbit", Host: it.Value, Item: *it})
+		deployment.HostLabel.MatchString(it.Value) && !deployment.AnswersTo(s.Hosts, it.Value) {
+		n.Targets = append(n.Targets, deployment.Link{ID: "rabbit", Host: it.Value, Item: *it})
 	}
 }
 
@@ -91,8 +91,8 @@ func (s *Server) noteUnseenCookie(env source.Items) {
 	n := &s.Machine.Node
 	if s.Network != nil && s.Preset.Name != "" && !s.Trace.Incomplete() && !s.LacksFiles() {
 		n.UnseenCookie = !s.Env.Has("RABBITMQ_ERLANG_COOKIE") && !env.Has("RABBITMQ_ERL_COOKIE") &&
-			!slices.ContainsFunc(s.Mounts, func(m deploy.Mount) bool { return CookieWord.MatchString(m.Target) }) &&
-			!CookieWord.MatchString(n.Mentions+s.r.ScriptsOf(s.Container)+shell.Joined(s.CommandLine())+shell.Joined(cmp.Or(s.Built, &deploy.Image{}).Words)) &&
+			!slices.ContainsFunc(s.Mounts, func(m deployment.Mount) bool { return CookieWord.MatchString(m.Target) }) &&
+			!CookieWord.MatchString(n.Mentions+s.r.ScriptsOf(s.Container)+shell.Joined(s.CommandLine())+shell.Joined(cmp.Or(s.Built, &deployment.Image{}).Words)) &&
 			!s.Machine.Items.Has("erlang_cookie") && !s.Definition.Has("secrets")
 	}
 }
@@ -115,18 +115,18 @@ func (s *Server) mountedCookie() (cookie source.Item) {
 }
 
 // joining says whether the node of a container joins others. env includes the variables of rabbitmq-env.conf.
-func (s *Server) joining(env source.Items) deploy.Joining {
+func (s *Server) joining(env source.Items) deployment.Joining {
 	readsVariables := s.Preset.Name != "rabbitmq" || s.Trace.Incomplete()
-	unread := func(f deploy.MountedFile) bool { return !s.Visited[f.Path()] && !s.Trace.Files[f.Path()] }
+	unread := func(f deployment.MountedFile) bool { return !s.Visited[f.Path()] && !s.Trace.Files[f.Path()] }
 	switch {
-	case slices.ContainsFunc(s.Machine.Items, deploy.DiscoversPeers), readsVariables && s.Count(joinVariable) > 0, env.Has("AUTOCLUSTER_TYPE"),
+	case slices.ContainsFunc(s.Machine.Items, deployment.DiscoversPeers), readsVariables && s.Count(joinVariable) > 0, env.Has("AUTOCLUSTER_TYPE"),
 		slices.ContainsFunc(s.Trace.Calls, func(c *shell.Call) bool { return c.Has("join_cluster") }):
-		return deploy.JoinsSurely
-	case s.Preset.Name == "" || s.Trace.Incomplete() || s.Linked || (!s.Pod && slices.ContainsFunc(s.Machine.Items, deploy.FormsCluster)) ||
+		return deployment.JoinsSurely
+	case s.Preset.Name == "" || s.Trace.Incomplete() || s.Linked || (!s.Pod && slices.ContainsFunc(s.Machine.Items, deployment.FormsCluster)) ||
 		s.LacksFiles() || slices.ContainsFunc(s.Files, unread):
-		return deploy.JoinsPerhaps
+		return deployment.JoinsPerhaps
 	}
-	return deploy.JoinsNot
+	return deployment.JoinsNot
 }
 
 // IsPlainNode says that the server is a Compose service of RabbitMQ's official image, of which everything was read.

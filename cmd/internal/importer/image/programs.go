@@ -25,7 +25,7 @@ var (
 )
 
 // AbsentProgram says that the unchanged image of a container is not known to have a program where a call looks for it.
-func AbsentProgram(c *deploy.Container, call *shell.Call) result.Text {
+func AbsentProgram(c *deployment.Container, call *shell.Call) result.Text {
 	p := c.KnownImage()
 	if !hasStockPrograms(c) || mayBeInHome(c, call) ||
 		call.File == "" || source.Unset(call.Path) || call.Setup || call.Remote || (!brokerProgram.MatchString(call.Name) && !otherStart.MatchString(call.Path)) ||
@@ -47,7 +47,7 @@ func AbsentProgram(c *deploy.Container, call *shell.Call) result.Text {
 }
 
 // mayBeInHome says that the path of a program can begin with a variable of the image, such as ROCKETMQ_HOME, which the shell evaluates to ".".
-func mayBeInHome(c *deploy.Container, call *shell.Call) bool {
+func mayBeInHome(c *deployment.Container, call *shell.Call) bool {
 	return strings.HasPrefix(call.Path, "./") &&
 		slices.ContainsFunc(source.SortedKeys(c.Trace.Variables), func(name string) bool { return strings.HasSuffix(name, "HOME") && !c.Env.Has(name) })
 }
@@ -88,7 +88,7 @@ func (s *Server) accountForOptions() {
 }
 
 // hasStockPrograms says that a container has just the programs of a known image, in their usual places.
-func hasStockPrograms(c *deploy.Container) bool {
+func hasStockPrograms(c *deployment.Container) bool {
 	p := c.KnownImage()
 	return p != nil && p.Programs != "" && !c.Builds && c.Built == nil && !inOwnRegistry(c.Image.Str()) && !c.Env.Has("PATH")
 }

@@ -31,8 +31,8 @@ func (s *Server) RabbitMQ() {
 	m := s.Machine
 	m.Style = product.ConfStyle
 	files := slices.Clone(s.Files)
-	slices.SortStableFunc(files, func(a, b deploy.MountedFile) int {
-		rank := func(f deploy.MountedFile) string {
+	slices.SortStableFunc(files, func(a, b deployment.MountedFile) int {
+		rank := func(f deployment.MountedFile) string {
 			if strings.Contains(f.Path(), "conf.d/") {
 				return path.Base(f.Path())
 			}
@@ -63,10 +63,10 @@ func (s *Server) rabbitEnvironment() source.Items {
 }
 
 // readRabbitFiles reads the node's files. It returns the variables with those of rabbitmq-env.conf, and the settings in Erlang terms.
-func (s *Server) readRabbitFiles(files []deploy.MountedFile, env source.Items) (source.Items, source.Items) {
+func (s *Server) readRabbitFiles(files []deployment.MountedFile, env source.Items) (source.Items, source.Items) {
 	m := s.Machine
 	var advanced source.Items
-	var definitions []deploy.MountedFile
+	var definitions []deployment.MountedFile
 	settings := "" // all that can load definitions
 	for _, it := range env {
 		// The official image has no variable for definitions, but passes arguments to the Erlang VM.
@@ -108,16 +108,18 @@ func (s *Server) readRabbitFiles(files []deploy.MountedFile, env source.Items) (
 }
 
 // applyRabbitVariables completes the settings of the files with the variables and the image's defaults.
-func (s *Server) applyRabbitVariables(files []deploy.MountedFile, env, advanced source.Items) {
+func (s *Server) applyRabbitVariables(files []deployment.MountedFile, env, advanced source.Items) {
 	m := s.Machine
 	for i := range m.Items { // rabbitmq.conf can refer to variables
-		m.Items[i].Value = deploy.PodReference.ReplaceAllStringFunc(m.Items[i].Value, s.r.Budget.Replacing(m.Items[i].At, func(reference string) string {
+		m.Items[i].Value = deployment.PodReference.ReplaceAllStringFunc(m.Items[i].Value, s.r.Budget.Replacing(m.Items[i].At, func(reference string) string {
 			s.Trace.Variables[strings.Trim(reference, "$()")] = true
 			return cmp.Or(env.Get(strings.Trim(reference, "$()")), reference)
 		}))
 	}
 	variables := RabbitVariables(env, s.Preset)
-	ownFile := slices.ContainsFunc(files, func(f deploy.MountedFile) bool { return path.Base(f.Path()) == "rabbitmq.conf" && s.Visited[f.Path()] })
+	ownFile := slices.ContainsFunc(files, func(f deployment.MountedFile) bool {
+		return path.Base(f.Path()) == "rabbitmq.conf" && s.Visited[f.Path()]
+	})
 	if ownFile && s.Preset.Name == "bitnami/rabbitmq" { // the image writes its variables only into a file of its own
 		variables = slices.DeleteFunc(variables, func(it source.Item) bool { return s.Preset.Variables[it.As] != "" })
 	} else if !env.Has("RABBITMQ_DISK_FREE_ABSOLUTE_LIMIT") && !m.Items.Has("disk_free_limit.absolute") {
@@ -159,7 +161,7 @@ func (s *Server) readCookie(env source.Items) {
 func (s *Server) rabbitDisk(env source.Items) {
 	m := s.Machine
 	usual := s.Preset.Data
-	if usual == nil && !slices.ContainsFunc(s.Mounts, func(v deploy.Mount) bool { return v.Durable && strings.HasPrefix(v.Target, "/data") }) {
+	if usual == nil && !slices.ContainsFunc(s.Mounts, func(v deployment.Mount) bool { return v.Durable && strings.HasPrefix(v.Target, "/data") }) {
 		usual = append(slices.Clone(product.PresetNamed("image", "rabbitmq").Data), product.PresetNamed("image", "bitnami/rabbitmq").Data...)
 	}
 	dataVariables := []string{"RABBITMQ_MNESIA_DIR", "MNESIA_DIR", "RABBITMQ_MNESIA_BASE", "MNESIA_BASE"} // rabbitmq-env.conf omits the prefix
@@ -182,7 +184,7 @@ func (s *Server) rabbitDisk(env source.Items) {
 	} else if s.Store != "" && !env.Has("RABBITMQ_MNESIA_DIR") { // each node has a folder of its name
 		s.Store += "/" + m.Node.Name
 	}
-	if m.Disk == deploy.DiskKept {
+	if m.Disk == deployment.DiskKept {
 		s.checkNodeName(cmp.Or(env.Find("RABBITMQ_NODENAME"), env.Find("RABBITMQ_NODE_NAME"), env.Find("NODENAME")))
 	}
 }
@@ -200,7 +202,7 @@ func (s *Server) oldDiskLimit(env source.Items) source.Items {
 }
 
 // checkLoading warns of mounted definitions that the node does not load. text is all that can make it load them.
-func (s *Server) checkLoading(definitions []deploy.MountedFile, settings source.Items, text string) {
+func (s *Server) checkLoading(definitions []deployment.MountedFile, settings source.Items, text string) {
 	loader := slices.IndexFunc(settings, func(it source.Item) bool { return product.LoadsDefinitions.MatchString(it.Name) })
 	for _, f := range definitions {
 		s.Machine.Node.Definitions = append(s.Machine.Node.Definitions, s.r.Content(f).Start().File)
@@ -220,7 +222,7 @@ func (s *Server) checkLoading(definitions []deploy.MountedFile, settings source.
 }
 
 // checkLocation warns of a file of settings that is read although the image probably does not look where it is.
-func (s *Server) checkLocation(f deploy.MountedFile, env source.Items) {
+func (s *Server) checkLocation(f deployment.MountedFile, env source.Items) {
 	name, number, main := f.Path(), s.Machine.Version.Number, env.Get("RABBITMQ_CONFIG_FILE")
 	if s.Trace.Incomplete() || s.Trace.Files[name] || f.Derived || f.Relative || !RabbitFile.MatchString(name) ||
 		namedByVariable(name, env) || strings.HasSuffix(name, "-env.conf") {
@@ -252,8 +254,8 @@ func namedByVariable(name string, env source.Items) bool {
 
 // checkNodeName warns if a recreated node gets another name, because its data directory is named after it.
 func (s *Server) checkNodeName(name *source.Item) {
-	switch fromHost := name == nil || (!strings.Contains(name.Value, "@") && !source.Unset(name.Value)) || strings.Contains(name.Value, deploy.PodName); {
-	case name != nil && strings.Contains(name.Value, deploy.PodAddress):
+	switch fromHost := name == nil || (!strings.Contains(name.Value, "@") && !source.Unset(name.Value)) || strings.Contains(name.Value, deployment.PodName); {
+	case name != nil && strings.Contains(name.Value, deployment.PodAddress):
 		s.r.Log.Assume("rabbitmq", name.At, name.Name,
 			"the node is named after the pod's IP address, so a recreated pod does not find the data in its volume; this is not simulated")
 	case name != nil && s.Network != nil && strings.Contains(name.Value, source.UnknownValue) && s.Hostname != "":
@@ -269,7 +271,7 @@ func (s *Server) checkNodeName(name *source.Item) {
 }
 
 // rabbitReads says that a node reads a mounted file: it is where the image looks, or a variable names it.
-func (s *Server) rabbitReads(f deploy.MountedFile, env source.Items) bool {
+func (s *Server) rabbitReads(f deployment.MountedFile, env source.Items) bool {
 	name := f.Path()
 	switch {
 	case strings.HasSuffix(name, ".sh") || (templateName.MatchString(name) && s.Trace.Files[name]):
@@ -311,7 +313,7 @@ func erlangArguments(variable source.Item) (out source.Items) {
 		}
 		for _, it := range native.ErlangSetting(&native.ErlangTerm{Text: variable.Value[m[2]:m[3]]}, value) {
 			name, _, _ := strings.Cut(it.Name, ".")
-			if product.Tables()["rabbitmq"].Find(models.Broker, name) != nil || deploy.DiscoversPeers(it) ||
+			if product.Tables()["rabbitmq"].Find(models.Broker, name) != nil || deployment.DiscoversPeers(it) ||
 				name == "default_queue_type" || product.LoadsDefinitions.MatchString(name) {
 				out = append(out, source.Item{Name: it.Name, Value: it.Value, At: variable.At, As: variable.Name})
 			}

@@ -12,17 +12,17 @@ import (
 // Reader reads containers.
 type Reader struct {
 	work.Env
-	nearby *discover.Finder
+	nearby *nearby.Finder
 	native *native.Reader
 	trial  func() *Reader // returns a reader of the same files whose results are dropped
 
 	bases         int                           // of Dockerfiles that are being read
 	taggedBuilds  map[string]map[string][]Build // the results of buildsNear
-	scriptOutputs map[string][]deploy.Mount     // the results of writtenBy
+	scriptOutputs map[string][]deployment.Mount // the results of writtenBy
 }
 
 // New returns a Reader that works in env.
-func New(env work.Env, nearby *discover.Finder, native *native.Reader, trial func() *Reader) *Reader {
+func New(env work.Env, nearby *nearby.Finder, native *native.Reader, trial func() *Reader) *Reader {
 	return &Reader{Env: env, nearby: nearby, native: native, trial: trial, taggedBuilds: map[string]map[string][]Build{},
-		scriptOutputs: map[string][]deploy.Mount{}}
+		scriptOutputs: map[string][]deployment.Mount{}}
 }

@@ -25,7 +25,7 @@ var (
 )
 
 // RocketStart returns the role that the commands start, with its call. A broker counts before any other role.
-func RocketStart(t *deploy.Trace) (role string, start *shell.Call) {
+func RocketStart(t *deployment.Trace) (role string, start *shell.Call) {
 	for _, c := range t.Calls {
 		m := shell.StartsRocketMQ.FindStringSubmatch(c.Path)
 		if m == nil || c.Setup || c.Hook {
@@ -43,7 +43,7 @@ func RocketStart(t *deploy.Trace) (role string, start *shell.Call) {
 
 // withRole replaces a role in the command or in NODE_ROLE with its program, as docker-entrypoint.sh of Apache's image
 // does since May 2023.
-func withRole(c *deploy.Container, command []shell.Word) []shell.Word {
+func withRole(c *deployment.Container, command []shell.Word) []shell.Word {
 	if p := c.KnownImage(); p == nil || p.Name != "apache/rocketmq" || c.Entrypoint != nil ||
 		models.CompareVersions(cmp.Or(product.ImageVersion("rocketmq", c.Image).Number, "99"), "5.1.1") < 0 {
 		return command
@@ -83,7 +83,7 @@ func (s *Server) RocketMQ() {
 	allInOne := start.Path == "" && strings.Contains(s.Ports, "9876") && strings.Contains(s.Ports, "10911") && len(m.Defaults) == 0
 	if m.Role == "broker" && (s.Trace.Find(startsNameServer) != nil || allInOne) {
 		m.Host = m.Name
-		s.r.Out.Machines = append(s.r.Out.Machines, &deploy.Machine{Model: m.Model, Role: "namesrv", Name: m.Name, Host: m.Name, Count: 1, Hosts: m.Hosts, At: m.At,
+		s.r.Out.Machines = append(s.r.Out.Machines, &deployment.Machine{Model: m.Model, Role: "namesrv", Name: m.Name, Host: m.Name, Count: 1, Hosts: m.Hosts, At: m.At,
 			Network: m.Network})
 	}
 	switch m.Role {
@@ -102,7 +102,7 @@ func (s *Server) RocketMQ() {
 func (s *Server) readRocketFile(start *shell.Call) *shell.Call {
 	m := s.Machine
 	for _, c := range s.Trace.Calls { // a wrapper that is not among the files gets the server's arguments
-		if start == nil && !c.Setup && !c.Hook && !deploy.Understood(c) && ConfigOf(c) != "" {
+		if start == nil && !c.Setup && !c.Hook && !deployment.Understood(c) && ConfigOf(c) != "" {
 			start = c
 		}
 	}
@@ -159,9 +159,9 @@ func (s *Server) readRocketArguments(start *shell.Call) {
 }
 
 // proxyBrokerFile returns the mounted file that a broker in a proxy reads without -c (ProxyConfig.brokerConfigPath).
-func (s *Server) proxyBrokerFile(start *shell.Call) (deploy.MountedFile, bool) {
+func (s *Server) proxyBrokerFile(start *shell.Call) (deployment.MountedFile, bool) {
 	if start == nil || s.Machine.Role != "broker" || (start.Name != "mqproxy" && !start.Has("--enable-proxy")) {
-		return deploy.MountedFile{}, false
+		return deployment.MountedFile{}, false
 	}
 	home := cmp.Or(s.Env.Get("RMQ_PROXY_HOME"), s.Env.Get("ROCKETMQ_HOME"), "/home/rocketmq/rocketmq-"+s.Machine.Version.Number)
 	return s.Named(path.Join(home, "conf/broker.conf"))
@@ -189,12 +189,12 @@ func (s *Server) rocketConfig(name string, at source.Place) {
 		text := p.Pattern.ExpandString(nil, p.Settings, name, p.Pattern.FindStringSubmatchIndex(name))
 		s.Machine.Defaults = p.Items(string(text), at)
 	} else if !mounted || !s.Machine.Items.Has("brokerName") {
-		s.r.Out.Missing = append(s.r.Out.Missing, deploy.Missing{At: at, File: source.Revealed(name), Machine: s.Machine})
+		s.r.Out.Missing = append(s.r.Out.Missing, deployment.Missing{At: at, File: source.Revealed(name), Machine: s.Machine})
 	}
 }
 
 // findRocketConfig returns the mounted file behind the path of -c, if there is one.
-func (s *Server) findRocketConfig(name string) (deploy.MountedFile, bool) {
+func (s *Server) findRocketConfig(name string) (deployment.MountedFile, bool) {
 	f, mounted := s.Named(name)
 	if mounted && s.Preset.Name == "apache/rocketmq" && !strings.Contains(name, "rocketmq-") && s.Dir == "" && f.Written == nil {
 		if other := product.Download.FindStringSubmatch(f.Target); other != nil && other[1] != s.Machine.Version.Number {
@@ -206,19 +206,19 @@ func (s *Server) findRocketConfig(name string) (deploy.MountedFile, bool) {
 		s.r.Log.Assume("rocketmq", f.At, f.Name(),
 			"the command names its file by a relative path, and this mount is outside of the image's folder rocketmq-VERSION; it is assumed to be that file")
 	}
-	if !mounted && (s.Trace.Incomplete() || slices.ContainsFunc(s.Files, func(f deploy.MountedFile) bool { return f.Derived })) {
+	if !mounted && (s.Trace.Incomplete() || slices.ContainsFunc(s.Files, func(f deployment.MountedFile) bool { return f.Derived })) {
 		f, mounted = s.firstFile(rocketFile) // a program may copy it
 	}
 	for i, layer := range s.Layers { // a mount may hide the file of the image, or its folder is not known
 		if !mounted && path.Base(layer.Target) == path.Base(name) && product.PresetFor("sample", name) == nil {
-			f, mounted = deploy.MountedFile{Mount: &s.Layers[i]}, true
+			f, mounted = deployment.MountedFile{Mount: &s.Layers[i]}, true
 		}
 	}
 	return f, mounted
 }
 
 // isOutsideInstallation says that a relative path does not lead to a mounted file in a known image.
-func (s *Server) isOutsideInstallation(name string, f deploy.MountedFile, mounted bool) bool {
+func (s *Server) isOutsideInstallation(name string, f deployment.MountedFile, mounted bool) bool {
 	return mounted && s.Preset.Data != nil && !path.IsAbs(name) && s.Dir == "" && f.Written == nil && !f.Layer && !strings.Contains(f.Target, "rocketmq-")
 }
 
@@ -255,7 +255,7 @@ func (s *Server) rocketHome() string {
 }
 
 // rocketDisk says whether the CommitLog outlives the container. By default it is in the home directory of the user.
-func (s *Server) rocketDisk() deploy.Disk {
+func (s *Server) rocketDisk() deployment.Disk {
 	setting, folder := "storePathCommitLog", "commitlog"
 	dledger := strings.EqualFold(s.Machine.Items.Get("enableDLegerCommitLog"), "true")
 	if dledger { // see the constructor of DLedgerCommitLog
@@ -281,7 +281,7 @@ func (s *Server) rocketDisk() deploy.Disk {
 	if home == "" && len(dirs) == 0 && s.MissedDir != "" {
 		s.MissedDir = path.Join("~/store", folder)
 	}
-	if v := s.VolumeAt("/home/rocketmq/store"); kept == deploy.DiskLost && home == "/root" && len(dirs) == 0 && v != nil && v.Durable {
+	if v := s.VolumeAt("/home/rocketmq/store"); kept == deployment.DiskLost && home == "/root" && len(dirs) == 0 && v != nil && v.Durable {
 		s.r.Log.Warn(v.At, s.Name, "the container runs as root, so the broker stores its messages under /root and not in this volume")
 	}
 	return kept
@@ -319,7 +319,7 @@ func (s *Server) usualStores(folder string, started bool, home string) []string 
 }
 
 // BrokerContainer reads the brokers of a BrokerContainer, which runs those of brokerConfigPaths in one process.
-func (r *Reader) BrokerContainer(host *deploy.Machine, open func(name string) *source.Document) {
+func (r *Reader) BrokerContainer(host *deployment.Machine, open func(name string) *source.Document) {
 	paths := host.Items.Find("brokerConfigPaths")
 	for _, name := range strings.Split(strings.TrimSpace(paths.Value), ":") {
 		d := open(name)

@@ -18,10 +18,10 @@ import (
 // Server is a container while it is read as a server.
 type Server struct {
 	r *Reader
-	*deploy.Container
-	Machine *deploy.Machine
+	*deployment.Container
+	Machine *deployment.Machine
 	Preset  *product.Preset // of the image; empty if the image is not known
-	Files   []deploy.MountedFile
+	Files   []deployment.MountedFile
 	Sample  bool            // it starts with the sample file of Kafka's distribution
 	Visited map[string]bool // paths of the mounted files that were considered
 
@@ -41,12 +41,12 @@ type loadedFile struct {
 }
 
 // NewServer begins to read a container as a server. p is the preset of its image.
-func (r *Reader) NewServer(c *deploy.Container, m *deploy.Machine, p *product.Preset) *Server {
+func (r *Reader) NewServer(c *deployment.Container, m *deployment.Machine, p *product.Preset) *Server {
 	return &Server{r: r, Container: c, Machine: m, Preset: p, Visited: map[string]bool{}}
 }
 
 // ReadContainer adds the servers that a container runs, and the topics and policies that its commands create.
-func (r *Reader) ReadContainer(c *deploy.Container) {
+func (r *Reader) ReadContainer(c *deployment.Container) {
 	tagged := r.taggedServer(c)
 	c = cmp.Or(tagged, c)
 	model, role, why := r.Identify(c)
@@ -59,7 +59,7 @@ func (r *Reader) ReadContainer(c *deploy.Container) {
 		r.readOther(c, why)
 		return
 	}
-	m := deploy.Machine{Model: model, Role: role, Name: c.Name, At: c.At, Hosts: c.Hosts, Host: c.Node, Resources: c.Resources,
+	m := deployment.Machine{Model: model, Role: role, Name: c.Name, At: c.At, Hosts: c.Hosts, Host: c.Node, Resources: c.Resources,
 		Placement: c.Placement, Counted: true, InKubernetes: c.Pod, Contained: true, Network: c.Network}
 	r.SetCount(&m, c.Replicas, 1)
 	if m.Count == 0 {
@@ -83,7 +83,7 @@ func (r *Reader) ReadContainer(c *deploy.Container) {
 }
 
 // readOther reads what a container without a server creates, and says why it was left out.
-func (r *Reader) readOther(c *deploy.Container, why i18n.Msg) {
+func (r *Reader) readOther(c *deployment.Container, why i18n.Msg) {
 	r.Log.Skip(c.At, c.Name, why)
 	if (compatible.MatchString(c.Image.Str()) && !product.Companion.MatchString(c.Image.Str())) ||
 		(c.NotServer && shell.ServerLike.MatchString(c.Name+" "+c.Image.Str())) {
@@ -108,7 +108,7 @@ func (r *Reader) readOther(c *deploy.Container, why i18n.Msg) {
 }
 
 // withAssumedBuild returns the container with the nearby Dockerfile from which its image seems to be built.
-func (r *Reader) withAssumedBuild(c, tagged *deploy.Container, model, role string) *deploy.Container {
+func (r *Reader) withAssumedBuild(c, tagged *deployment.Container, model, role string) *deployment.Container {
 	if tagged != nil {
 		c.Guessed = true
 		r.Log.Assume(model, source.OrPlace(c.Tagged.Place(), c.At), "image", "the image is assumed to be built from %s", c.Built.File)
@@ -129,12 +129,12 @@ func (r *Reader) withAssumedBuild(c, tagged *deploy.Container, model, role strin
 }
 
 // readServer completes a machine from its container.
-func (r *Reader) readServer(c *deploy.Container, m *deploy.Machine) {
+func (r *Reader) readServer(c *deployment.Container, m *deployment.Machine) {
 	c = r.withConfigScript(c, m.Model)
 	r.ReadTools(c)
 	s := r.NewServer(c, m, cmp.Or(c.KnownImage(), &product.Preset{}))
-	m.Version, m.TLS = s.version(), deploy.TLSOfOptions(s.Env)
-	var unlisted []*deploy.Mount
+	m.Version, m.TLS = s.version(), deployment.TLSOfOptions(s.Env)
+	var unlisted []*deployment.Mount
 	s.Files, unlisted = r.ConfigFiles(c)
 	switch {
 	case m.Role == "zookeeper":
@@ -146,7 +146,7 @@ func (r *Reader) readServer(c *deploy.Container, m *deploy.Machine) {
 	default:
 		s.RocketMQ()
 	}
-	if v := c.AssumedVolume; v != nil && m.Disk == deploy.DiskKept && v.Target != "/tmp/kafka-logs" { // Kafka's default
+	if v := c.AssumedVolume; v != nil && m.Disk == deployment.DiskKept && v.Target != "/tmp/kafka-logs" { // Kafka's default
 		r.Log.Assume(m.Model, v.At, c.Name, "the data directory is not known, so the volume at %s is assumed to hold it", source.Short(v.Target))
 	}
 	if c.Built != nil && !m.Items.Has("brokerRole") { // a role may override the image's
@@ -154,7 +154,7 @@ func (r *Reader) readServer(c *deploy.Container, m *deploy.Machine) {
 	}
 	s.checkImageVolumes()
 	describeVolume(c, m)
-	m.EditsResolver = slices.ContainsFunc(c.Mounts, func(m deploy.Mount) bool { return m.Target == "/etc/hosts" || m.Target == "/etc/resolv.conf" })
+	m.EditsResolver = slices.ContainsFunc(c.Mounts, func(m deployment.Mount) bool { return m.Target == "/etc/hosts" || m.Target == "/etc/resolv.conf" })
 	m.UnreadCommand = s.Trace.Incomplete() || s.LacksFiles()
 	m.MissedDir, m.Complete = c.MissedDir, s.Preset.Name != "" && !m.UnreadCommand && !s.Guessed && len(s.Examples)+len(s.Malformed) == 0
 	r.checkVolumeName(m, s)
@@ -174,10 +174,10 @@ func (r *Reader) readServer(c *deploy.Container, m *deploy.Machine) {
 }
 
 // describeVolume notes the size of the volume with the data, or that it is an anonymous one.
-func describeVolume(c *deploy.Container, m *deploy.Machine) {
+func describeVolume(c *deployment.Container, m *deployment.Machine) {
 	m.Store, m.StoreAt, m.Volumes = c.Store, c.StoreAt, c.Volumes
-	if m.Disk == deploy.DiskKept {
-		v := cmp.Or(c.AssumedVolume, c.VolumeAt(c.DataDir), &deploy.Mount{})
+	if m.Disk == deployment.DiskKept {
+		v := cmp.Or(c.AssumedVolume, c.VolumeAt(c.DataDir), &deployment.Mount{})
 		m.Space, m.DiskClass = v.Size, v.Class
 	} else if v := c.VolumeAt(c.DataDir); v != nil && v.Unnamed {
 		m.DiskAt, m.UnnamedVolume = v.At, true
@@ -185,8 +185,8 @@ func describeVolume(c *deploy.Container, m *deploy.Machine) {
 }
 
 // checkVolumeName warns of a data volume whose name depends on the user's shell.
-func (r *Reader) checkVolumeName(m *deploy.Machine, s *Server) {
-	if v := s.VolumeAt(s.DataDir); v != nil && m.Disk == deploy.DiskKept && m.Role == "broker" {
+func (r *Reader) checkVolumeName(m *deployment.Machine, s *Server) {
+	if v := s.VolumeAt(s.DataDir); v != nil && m.Disk == deployment.DiskKept && m.Role == "broker" {
 		if variable := ShellVariable.FindStringSubmatch(v.Volume + v.Source); variable != nil && variable[1] != "HOME" && variable[1] != "COMPOSE_PROJECT_NAME" {
 			r.Log.Warn(v.At, "volumes", "no file sets the variable %s; it is assumed to name a volume or a folder that is kept", variable[1])
 		}
@@ -195,16 +195,16 @@ func (r *Reader) checkVolumeName(m *deploy.Machine, s *Server) {
 
 // withConfigScript returns the container with a mounted script as its prelude, if no command runs that script, and it
 // writes the missing file with which the server starts. Only an unknown image can run such a script by itself.
-func (r *Reader) withConfigScript(c *deploy.Container, model string) *deploy.Container {
+func (r *Reader) withConfigScript(c *deployment.Container, model string) *deployment.Container {
 	var config string
 	if _, start := RocketStart(r.TraceOf(c)); start != nil {
 		config = ConfigOf(start)
 	} else if start := c.Trace.Find(shell.StartsKafka); start != nil {
 		config = source.FirstOr(start.Operands("--override"), "")
 	}
-	has := func(c *deploy.Container) bool {
+	has := func(c *deployment.Container) bool {
 		r.TraceOf(c)
-		return slices.ContainsFunc(c.Candidates(config), func(f deploy.MountedFile) bool { return r.Content(f) != nil })
+		return slices.ContainsFunc(c.Candidates(config), func(f deployment.MountedFile) bool { return r.Content(f) != nil })
 	}
 	if config == "" || c.KnownImage() != nil || c.Built != nil || has(c) {
 		return c
@@ -261,7 +261,7 @@ func (s *Server) builtVersion(model string, v product.Version) product.Version {
 			}
 		}
 	}
-	env := slices.Concat(cmp.Or(s.Built, &deploy.Image{}).BuilderEnv, s.Env)
+	env := slices.Concat(cmp.Or(s.Built, &deployment.Image{}).BuilderEnv, s.Env)
 	if it := env.Find(strings.ToUpper(model) + "_VERSION"); it != nil && v.Number == "" {
 		v.Number, v.At = product.PlainVersion(model, &source.Tree{Text: it.Value}).Number, it.At
 	}
@@ -291,7 +291,7 @@ func (s *Server) Environment(start *shell.Call) source.Items {
 }
 
 // Load reads a mounted file. One that is not there is noted as missing.
-func (s *Server) Load(f deploy.MountedFile) *source.Document {
+func (s *Server) Load(f deployment.MountedFile) *source.Document {
 	s.Visited[f.Path()], s.r.Out.Loaded[source.Resolve(f.At, f.Name())] = true, true
 	d := s.r.Content(f)
 	if d != nil && f.Written == nil && strings.TrimSpace(d.Text()) == source.UnknownValue {
@@ -299,7 +299,7 @@ func (s *Server) Load(f deploy.MountedFile) *source.Document {
 		d = nil
 	}
 	if d == nil {
-		s.r.Out.Missing = append(s.r.Out.Missing, deploy.Missing{At: f.At, File: f.Name(), Machine: s.Machine})
+		s.r.Out.Missing = append(s.r.Out.Missing, deployment.Missing{At: f.At, File: f.Name(), Machine: s.Machine})
 	}
 	return d
 }
@@ -310,20 +310,20 @@ func (s *Server) LacksFiles() bool {
 }
 
 // Named finds the mounted file at a path. A folder that a Dockerfile copies counts only if it has the file.
-func (s *Server) Named(name string) (deploy.MountedFile, bool) {
+func (s *Server) Named(name string) (deployment.MountedFile, bool) {
 	found := s.Candidates(name)
-	if i := slices.IndexFunc(found, func(f deploy.MountedFile) bool { return s.r.Content(f) != nil }); i >= 0 {
+	if i := slices.IndexFunc(found, func(f deployment.MountedFile) bool { return s.r.Content(f) != nil }); i >= 0 {
 		return found[i], true
 	}
-	if i := slices.IndexFunc(found, func(f deploy.MountedFile) bool { return !f.Layer || f.Below == "" }); i >= 0 {
+	if i := slices.IndexFunc(found, func(f deployment.MountedFile) bool { return !f.Layer || f.Below == "" }); i >= 0 {
 		return found[i], true
 	}
-	return deploy.MountedFile{}, false
+	return deployment.MountedFile{}, false
 }
 
 // firstFile returns the first mounted file whose name matches; one that a command wrote counts before any other.
-func (s *Server) firstFile(pattern *lazyregexp.Regexp) (deploy.MountedFile, bool) {
-	var first deploy.MountedFile
+func (s *Server) firstFile(pattern *lazyregexp.Regexp) (deployment.MountedFile, bool) {
+	var first deployment.MountedFile
 	for _, f := range s.Files {
 		if (pattern.MatchString(path.Base(f.Path())) || (pattern == keeperFile && pattern.MatchString(path.Base(f.Name())))) &&
 			(first.Mount == nil || f.Written != nil) {
@@ -337,15 +337,15 @@ func (s *Server) firstFile(pattern *lazyregexp.Regexp) (deploy.MountedFile, bool
 // Docker then mounts an anonymous volume over it; whether Kubernetes does depends on the container runtime.
 func (s *Server) checkImageVolumes() {
 	dir := s.Preset.Volume
-	for _, declared := range cmp.Or(s.Built, &deploy.Image{}).Volumes {
+	for _, declared := range cmp.Or(s.Built, &deployment.Image{}).Volumes {
 		declared = path.Clean(declared)
 		if source.Within(s.DataDir, declared) && (len(declared) > len(dir) || !source.Within(s.DataDir, dir)) {
 			dir = declared
 		}
 	}
 	m := s.MountAt(dir)
-	if dir == "" || m == nil || m.Target == dir || s.Machine.Disk != deploy.DiskKept || !source.Within(s.DataDir, dir) ||
-		slices.ContainsFunc(s.Mounts, func(m deploy.Mount) bool { return source.Within(m.Target, dir) }) {
+	if dir == "" || m == nil || m.Target == dir || s.Machine.Disk != deployment.DiskKept || !source.Within(s.DataDir, dir) ||
+		slices.ContainsFunc(s.Mounts, func(m deployment.Mount) bool { return source.Within(m.Target, dir) }) {
 		return
 	}
 	if s.Pod {
@@ -353,7 +353,7 @@ func (s *Server) checkImageVolumes() {
 			"the image declares %s as a volume, which some container runtimes mount over this one; mount the claim there", dir)
 		return
 	}
-	s.Machine.Disk, s.MissedDir, s.Store = deploy.DiskLost, dir, ""
+	s.Machine.Disk, s.MissedDir, s.Store = deployment.DiskLost, dir, ""
 }
 
 // ImageAt is where the files choose the image.
@@ -367,7 +367,7 @@ func (s *Server) OwnCalls() []*shell.Call {
 // StartsAsShipped says that the unchanged start script of a known image configures the server. A command may export
 // variables before it calls that script, as those of StatefulSets do.
 func (s *Server) StartsAsShipped() bool {
-	if s.Preset.Name == "" || s.Trace.Incomplete() || slices.ContainsFunc(s.Mounts, func(m deploy.Mount) bool { return startFolder.MatchString(m.Target) }) {
+	if s.Preset.Name == "" || s.Trace.Incomplete() || slices.ContainsFunc(s.Mounts, func(m deployment.Mount) bool { return startFolder.MatchString(m.Target) }) {
 		return false
 	}
 	return !slices.ContainsFunc(s.OwnCalls(), func(c *shell.Call) bool {

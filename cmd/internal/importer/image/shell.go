@@ -20,7 +20,7 @@ import (
 type ContainerShell struct {
 	*shell.Shell
 	r *Reader
-	c *deploy.Container
+	c *deployment.Container
 }
 
 // Variable returns a variable that the image, the runtime or the caller of a script sets.
@@ -158,7 +158,7 @@ func (sh ContainerShell) Find(name string) *source.Document {
 }
 
 // hidden reports whether a mount covers a file of the image. Docker copies such files into a new volume; Kubernetes does not.
-func (sh ContainerShell) hidden(f deploy.MountedFile) bool {
+func (sh ContainerShell) hidden(f deployment.MountedFile) bool {
 	m := sh.runtimeMount(f.Path())
 	return m != nil && (m.Source != "" || (sh.c.Pod && m.Durable))
 }
@@ -218,22 +218,22 @@ func (sh ContainerShell) WriteFile(name string, d *source.Document, appends bool
 	if m := sh.runtimeMount(name); m != nil && m.ReadOnly && source.IsConfig(name) {
 		sh.Failing(path.Base(name), "the file is mounted read-only, so this command fails; the change is simulated as if it were made")
 	}
-	m := deploy.Mount{Target: sh.Absolute(name), Source: source.Revealed(path.Base(name)), At: sh.At, Written: d}
+	m := deployment.Mount{Target: sh.Absolute(name), Source: source.Revealed(path.Base(name)), At: sh.At, Written: d}
 	if f, mounted := sh.c.File(m.Target); mounted {
 		m.Target = f.Path()
 	} else if !path.IsAbs(m.Target) {
 		m.Target, m.Relative = path.Join("/", m.Target), true
 	}
 	delete(sh.c.Trace.Files, m.Target)
-	sh.c.Mounts = append(slices.DeleteFunc(slices.Clone(sh.c.Mounts), func(old deploy.Mount) bool {
+	sh.c.Mounts = append(slices.DeleteFunc(slices.Clone(sh.c.Mounts), func(old deployment.Mount) bool {
 		return old.Written != nil && old.Target == m.Target
 	}), m)
 }
 
 // runtimeMount returns the mount of the container's definition that provides a file, or nil.
-func (sh ContainerShell) runtimeMount(name string) *deploy.Mount {
-	mounts := slices.DeleteFunc(slices.Clone(sh.c.Mounts), func(m deploy.Mount) bool { return m.Layer || m.Derived || m.Written != nil })
-	return (&deploy.Container{Mounts: mounts}).MountAt(sh.Absolute(name))
+func (sh ContainerShell) runtimeMount(name string) *deployment.Mount {
+	mounts := slices.DeleteFunc(slices.Clone(sh.c.Mounts), func(m deployment.Mount) bool { return m.Layer || m.Derived || m.Written != nil })
+	return (&deployment.Container{Mounts: mounts}).MountAt(sh.Absolute(name))
 }
 
 // changesOnlyAccess says that a new content of a file differs from the old one only in credentials.
@@ -288,7 +288,7 @@ func (sh ContainerShell) CopyFiles(from, to string) {
 // linkVolume evaluates a link to a directory in a volume, which then holds what is written below the link.
 func (sh ContainerShell) linkVolume(dir, link string) {
 	if v := sh.runtimeMount(dir); v != nil && MayHoldData(*v) && path.IsAbs(dir) && path.IsAbs(link) && !notData.MatchString(dir) {
-		m := deploy.Mount{Target: path.Clean(link), At: v.At, Durable: true, Size: v.Size}
+		m := deployment.Mount{Target: path.Clean(link), At: v.At, Durable: true, Size: v.Size}
 		if v.Store != "" {
 			m.Store = path.Join(v.Store, strings.TrimPrefix(dir, v.Target))
 		}

@@ -22,7 +22,7 @@ var (
 )
 
 // taggedServer returns the container as the repository builds its image, if it then certainly runs a server; otherwise nil.
-func (r *Reader) taggedServer(c *deploy.Container) *deploy.Container {
+func (r *Reader) taggedServer(c *deployment.Container) *deployment.Container {
 	if c.Builds || c.Built != nil || c.KnownImage() != nil || c.Image.Str() == "" {
 		return nil
 	}
@@ -87,7 +87,7 @@ func folderAfter(text string) string {
 
 // buildBy reads the arguments of a docker build that runs in a folder.
 func buildBy(c *shell.Call, folder string) Build {
-	context := deploy.WorkingDirectory.ReplaceAllString(source.FirstOr(c.Operands(buildOptions...), "."), ".")
+	context := deployment.WorkingDirectory.ReplaceAllString(source.FirstOr(c.Operands(buildOptions...), "."), ".")
 	b := Build{Context: path.Join(folder, context), target: c.Option("--target"), args: map[string]string{},
 		File: path.Join(folder, cmp.Or(c.Option("-f", "--file"), context+"/Dockerfile"))}
 	for _, w := range c.Options("--build-arg") {

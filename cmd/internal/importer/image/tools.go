@@ -29,16 +29,16 @@ var (
 )
 
 // ReadTools reads the topics, queues, policies and settings that the commands of a container create.
-func (r *Reader) ReadTools(c *deploy.Container) {
+func (r *Reader) ReadTools(c *deployment.Container) {
 	for _, call := range r.TraceOf(c).Calls {
-		if why := AbsentProgram(c, call); !why.IsZero() && call.IsTool() && deploy.CreatesState.MatchString(shell.Joined(call.Args)) {
+		if why := AbsentProgram(c, call); !why.IsZero() && call.IsTool() && deployment.CreatesState.MatchString(shell.Joined(call.Args)) {
 			r.Log.Assume(c.KnownImage().Model, call.At, call.Name, "%s, so the command fails; it is simulated as if it succeeded", why)
 		}
 		if call.IsTool() {
 			r.Out.ToolCalls = append(r.Out.ToolCalls, call.At)
 		}
 		model := cmp.Or(map[string]string{"mqadmin": "rocketmq", "curl": "rabbitmq"}[call.Name], product.Name.FindString(call.Name+" "+shell.Joined(call.Args)))
-		if call.Serverless && call.IsTool() && deploy.CreatesState.MatchString(shell.Joined(call.Args)) {
+		if call.Serverless && call.IsTool() && deployment.CreatesState.MatchString(shell.Joined(call.Args)) {
 			r.Log.Assume(model, call.At, call.Name, "no server runs while the image is built, so this command fails; it is left out")
 		} else if !r.readTool(c, call) {
 			r.Log.Unread(model, call.At, call.Name, "this command changes topics, queues, policies or settings in a way that was not read")
@@ -52,7 +52,7 @@ func (r *Reader) ReadTools(c *deploy.Container) {
 }
 
 // checkTargets warns of the tools of a container without a server that cannot reach one.
-func (r *Reader) checkTargets(c *deploy.Container) {
+func (r *Reader) checkTargets(c *deployment.Container) {
 	for _, call := range c.Trace.Calls {
 		if call.Name == "kafka-topics" && call.Has("--create") && !call.Remote && c.Network != nil {
 			if why := topicsToolError(c, call); !why.IsZero() {
@@ -68,14 +68,14 @@ func (r *Reader) checkTargets(c *deploy.Container) {
 }
 
 // topicsToolError says why kafka-topics fails in a Compose service.
-func topicsToolError(c *deploy.Container, call *shell.Call) result.Text {
+func topicsToolError(c *deployment.Container, call *shell.Call) result.Text {
 	p, number := cmp.Or(c.KnownImage(), &product.Preset{}), product.ImageVersion("kafka", c.Image).Number
-	hosts, project := deploy.HostsOf(call.Option("--bootstrap-server", "--zookeeper")), c.Network.Project
+	hosts, project := deployment.HostsOf(call.Option("--bootstrap-server", "--zookeeper")), c.Network.Project
 	unreached := func(host string) bool {
-		if deploy.Loopback(host) {
-			return (&deploy.Machine{Network: c.Network}).Isolated()
+		if deployment.Loopback(host) {
+			return (&deployment.Machine{Network: c.Network}).Isolated()
 		}
-		return deploy.HostLabel.MatchString(host) && !project.Open && !project.Resolves(host) && c.Network.Extra[host] == ""
+		return deployment.HostLabel.MatchString(host) && !project.Open && !project.Resolves(host) && c.Network.Extra[host] == ""
 	}
 	switch {
 	case p.Name != "" && call.Has("--zookeeper") && number != "" && models.CompareVersions(number, "3.0") >= 0:
@@ -87,7 +87,7 @@ func topicsToolError(c *deploy.Container, call *shell.Call) result.Text {
 }
 
 // readTool reports false if the call changes something that was not read.
-func (r *Reader) readTool(c *deploy.Container, call *shell.Call) bool {
+func (r *Reader) readTool(c *deployment.Container, call *shell.Call) bool {
 	switch call.Name {
 	case "kafka-topics":
 		r.topicsTool(c, call)
@@ -108,7 +108,7 @@ func (r *Reader) readTool(c *deploy.Container, call *shell.Call) bool {
 		}
 		return harmlessControl.MatchString(source.FirstOr(call.Operands(), "help"))
 	case "xargs":
-		return !slices.ContainsFunc(call.Args, shell.StartsCommand) || !deploy.CreatesState.MatchString(shell.Joined(call.Args))
+		return !slices.ContainsFunc(call.Args, shell.StartsCommand) || !deployment.CreatesState.MatchString(shell.Joined(call.Args))
 	case "curl":
 		return r.managementRequest(c, call)
 	}
@@ -119,7 +119,7 @@ func (r *Reader) readTool(c *deploy.Container, call *shell.Call) bool {
 var TopicName = lazyregexp.New(`^[\w.-]+$`)
 
 // namedTopic returns the topic that a tool names.
-func (r *Reader) namedTopic(call *shell.Call, name string) *deploy.Topic {
+func (r *Reader) namedTopic(call *shell.Call, name string) *deployment.Topic {
 	if !TopicName.MatchString(name) {
 		if !source.Unset(name) {
 			r.Log.Undetermined("kafka", call.At, "--topic")
@@ -127,15 +127,15 @@ func (r *Reader) namedTopic(call *shell.Call, name string) *deploy.Topic {
 		name = source.UnknownValue
 	}
 	t := r.Out.Topic(name, "", call.At)
-	t.Server = source.FirstOr(deploy.HostsOf(call.Option("--bootstrap-server", "--zookeeper")), t.Server)
+	t.Server = source.FirstOr(deployment.HostsOf(call.Option("--bootstrap-server", "--zookeeper")), t.Server)
 	return t
 }
 
-func (r *Reader) topicsTool(c *deploy.Container, call *shell.Call) {
+func (r *Reader) topicsTool(c *deployment.Container, call *shell.Call) {
 	if !call.Has("--create") && !call.Has("--alter") {
 		return
 	}
-	if call.Has("--alter") && deploy.UnresolvedName(call.Option("--topic")) {
+	if call.Has("--alter") && deployment.UnresolvedName(call.Option("--topic")) {
 		r.Log.Unread("kafka", call.At, call.Name, "this command changes topics, queues, policies or settings in a way that was not read")
 		return
 	}
@@ -171,26 +171,26 @@ func (r *Reader) configsTool(call *shell.Call) bool {
 		return true
 	}
 	list := native.ConfigList(strings.NewReplacer("[", "", "]", "").Replace(call.Option("--add-config")), call.At)
-	if topics && deploy.UnresolvedName(name) {
+	if topics && deployment.UnresolvedName(name) {
 		return false
 	}
 	if topics {
 		t := r.namedTopic(call, name)
 		t.Items = append(t.Items, list...)
 	} else {
-		r.Out.Dynamic = append(r.Out.Dynamic, deploy.Dynamic{ID: name, Items: list, At: call.At})
+		r.Out.Dynamic = append(r.Out.Dynamic, deployment.Dynamic{ID: name, Items: list, At: call.At})
 	}
 	return len(list) > 0 && !source.Unset(name) && !call.Has("--delete-config")
 }
 
 // controlTool reads a call of rabbitmqctl.
-func (r *Reader) controlTool(c *deploy.Container, call *shell.Call) bool {
+func (r *Reader) controlTool(c *deployment.Container, call *shell.Call) bool {
 	operands := call.Operands("-p", "--vhost", "--priority", "--apply-to", "-n", "--node", "-t", "--timeout", "--erlang-cookie",
 		"--default-queue-type", "--description", "--tags")
 	switch verb := source.FirstOr(operands, "help"); {
 	case (verb == "set_policy" || verb == "set_operator_policy") && len(operands) == 4:
 		priority, _ := strconv.Atoi(call.Option("--priority"))
-		return r.AddPolicy(verb != "set_policy", &deploy.Policy{Name: operands[1], Pattern: operands[2], Priority: priority,
+		return r.AddPolicy(verb != "set_policy", &deployment.Policy{Name: operands[1], Pattern: operands[2], Priority: priority,
 			Vhost: call.Option("-p", "--vhost"), ApplyTo: call.Option("--apply-to"), At: call.At}, operands[3])
 	case verb == "import_definitions" && len(operands) == 2:
 		return r.definitionsFile(c, operands[1])
@@ -216,11 +216,11 @@ func (r *Reader) controlTool(c *deploy.Container, call *shell.Call) bool {
 }
 
 // readJoin notes a join_cluster that acts on another container, and a RAM node.
-func (r *Reader) readJoin(c *deploy.Container, call *shell.Call, operands []string, verb string) {
+func (r *Reader) readJoin(c *deployment.Container, call *shell.Call, operands []string, verb string) {
 	if model, _, _ := r.Identify(c); verb == "join_cluster" && (model == "" || call.Remote || call.Option("-n", "--node") != "") {
 		r.Out.Joined = true
 		if _, host, ok := strings.Cut(operands[len(operands)-1], "@"); ok {
-			r.Out.RemoteJoins = append(r.Out.RemoteJoins, deploy.Link{Host: host, Item: source.Item{Name: verb, At: call.At}})
+			r.Out.RemoteJoins = append(r.Out.RemoteJoins, deployment.Link{Host: host, Item: source.Item{Name: verb, At: call.At}})
 		}
 	}
 	if call.Has("--ram") || call.Has("ram") {
@@ -245,7 +245,7 @@ func (r *Reader) RAMNode(at source.Place, key string) {
 }
 
 // AddPolicy adds a policy whose definition is a text in JSON. It reports false if that text is not known.
-func (r *Reader) AddPolicy(ofOperator bool, p *deploy.Policy, definition string) bool {
+func (r *Reader) AddPolicy(ofOperator bool, p *deployment.Policy, definition string) bool {
 	p.Items = native.PolicyOf(&source.Tree{}, "", &source.Tree{Text: definition, At: p.At}).Items
 	if len(p.Items) == 0 || source.Unset(p.Pattern) {
 		return false
@@ -263,7 +263,7 @@ func (r *Reader) AddPolicy(ofOperator bool, p *deploy.Policy, definition string)
 }
 
 // definitionsFile reads definitions from a file of a container. It reports false if the file is not there.
-func (r *Reader) definitionsFile(c *deploy.Container, name string) bool {
+func (r *Reader) definitionsFile(c *deployment.Container, name string) bool {
 	d := r.ShellOf(c, nil).Find(name)
 	if d != nil {
 		r.native.EmbeddedDefinitions(source.Revealed(d.Text()), d.Start())
@@ -272,7 +272,7 @@ func (r *Reader) definitionsFile(c *deploy.Container, name string) bool {
 }
 
 // adminTool reads a call of rabbitmqadmin.
-func (r *Reader) adminTool(c *deploy.Container, call *shell.Call) bool {
+func (r *Reader) adminTool(c *deployment.Container, call *shell.Call) bool {
 	operands := call.Operands("-H", "--host", "-P", "--port", "-u", "--username", "-p", "--password", "-V", "--vhost", "-N", "-c", "-f")
 	if len(operands) == 2 && operands[0] == "import" {
 		return r.definitionsFile(c, operands[1])
@@ -314,8 +314,8 @@ func (r *Reader) Declared(kind string, t *source.Tree) bool {
 	switch kind {
 	case "queue":
 		b.At = source.OrPlace(b.At, t.At)
-		b.Queues = slices.DeleteFunc(b.Queues, func(q *deploy.Queue) bool {
-			return q.Name == t.Str("name") && q.Vhost == t.Str("vhost") && !deploy.UnresolvedName(q.Name) && !source.Unset(q.Vhost)
+		b.Queues = slices.DeleteFunc(b.Queues, func(q *deployment.Queue) bool {
+			return q.Name == t.Str("name") && q.Vhost == t.Str("vhost") && !deployment.UnresolvedName(q.Name) && !source.Unset(q.Vhost)
 		})
 		r.native.Queue(t, t.Str("durable") != "false")
 	case "policy":
@@ -325,7 +325,7 @@ func (r *Reader) Declared(kind string, t *source.Tree) bool {
 	case "exchange":
 		b.SetExchange(t.Str("name"), t.Str("type"))
 	case "binding":
-		b.Bindings = append(b.Bindings, deploy.Binding{Vhost: t.Str("vhost"), Exchange: t.Str("source"), Queue: t.Str("destination"), Key: t.Str("routing_key")})
+		b.Bindings = append(b.Bindings, deployment.Binding{Vhost: t.Str("vhost"), Exchange: t.Str("source"), Queue: t.Str("destination"), Key: t.Str("routing_key")})
 		return true
 	default:
 		return kind == "user" || kind == "permission" || kind == "vhost"
@@ -334,7 +334,7 @@ func (r *Reader) Declared(kind string, t *source.Tree) bool {
 }
 
 // managementRequest reads a call of curl that sends something to RabbitMQ's management API.
-func (r *Reader) managementRequest(c *deploy.Container, call *shell.Call) bool {
+func (r *Reader) managementRequest(c *deployment.Container, call *shell.Call) bool {
 	i := slices.IndexFunc(call.Args, func(w shell.Word) bool { return shell.ManagementAPI.MatchString(w.Text) })
 	data := call.Option("-d", "--data", "--data-binary", "--data-raw", "-T", "--upload-file", "-F")
 	if i < 0 || data == "" {

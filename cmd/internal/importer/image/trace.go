@@ -13,22 +13,22 @@ import (
 
 // TraceOf evaluates the commands of a container: those that build its image, its init containers, its own command and
 // its hooks.
-func (r *Reader) TraceOf(c *deploy.Container) *deploy.Trace {
+func (r *Reader) TraceOf(c *deployment.Container) *deployment.Trace {
 	if c.Trace != nil {
 		return c.Trace
 	}
-	c.Trace = deploy.NewTrace()
+	c.Trace = deployment.NewTrace()
 	mounts := c.Mounts
 	r.buildImage(c)
-	c.Mounts = slices.DeleteFunc(c.Mounts, func(layer deploy.Mount) bool { // a mount hides the files of the image
-		return slices.ContainsFunc(mounts, func(m deploy.Mount) bool { return m.Source != "" && source.Within(layer.Target, m.Target) })
+	c.Mounts = slices.DeleteFunc(c.Mounts, func(layer deployment.Mount) bool { // a mount hides the files of the image
+		return slices.ContainsFunc(mounts, func(m deployment.Mount) bool { return m.Source != "" && source.Within(layer.Target, m.Target) })
 	})
 	c.Mounts = append(c.Mounts, mounts...)
 	for _, init := range c.Inits {
 		r.initContainer(c, init.Instance(c.Hostname))
 	}
 	command := withRole(c, c.CommandLine())
-	if i := slices.IndexFunc(c.Mounts, func(m deploy.Mount) bool { return replacesStart(c, m) }); i >= 0 &&
+	if i := slices.IndexFunc(c.Mounts, func(m deployment.Mount) bool { return replacesStart(c, m) }); i >= 0 &&
 		(len(command) == 0 || (c.Entrypoint == nil && strings.HasSuffix(c.Mounts[i].Target, "entrypoint.sh"))) {
 		if p := c.KnownImage(); len(command) == 0 && p != nil && p.Name == "rabbitmq" {
 			command = []shell.Word{{Text: "rabbitmq-server", At: c.Mounts[i].At}} // the image's CMD
@@ -60,11 +60,11 @@ func (r *Reader) TraceOf(c *deploy.Container) *deploy.Trace {
 }
 
 // buildImage evaluates COPY and RUN in their order, and makes the resulting files the container's mounts.
-func (r *Reader) buildImage(c *deploy.Container) {
+func (r *Reader) buildImage(c *deployment.Container) {
 	copied := 0
 	copyUpTo := func(end int) {
 		for _, layer := range c.Layers[copied:end] {
-			c.Mounts = append(slices.DeleteFunc(c.Mounts, func(m deploy.Mount) bool {
+			c.Mounts = append(slices.DeleteFunc(c.Mounts, func(m deployment.Mount) bool {
 				return m.Written != nil && source.Within(m.Target, layer.Target) && r.Files.Exists(layer.At, path.Join(layer.Source, m.Target[len(layer.Target):]))
 			}), layer)
 			maps.DeleteFunc(c.Trace.Removed, func(name string, _ bool) bool { return source.Within(name, layer.Target) })
@@ -79,7 +79,7 @@ func (r *Reader) buildImage(c *deploy.Container) {
 		first := len(c.Trace.Calls)
 		sh.Start(step.Command)
 		for _, call := range c.Trace.Calls[first:] {
-			if shell.Starts(call) || !deploy.Understood(call) || call.Name == "service" || call.Name == "systemctl" {
+			if shell.Starts(call) || !deployment.Understood(call) || call.Name == "service" || call.Name == "systemctl" {
 				break
 			}
 			call.Serverless = true
@@ -89,7 +89,7 @@ func (r *Reader) buildImage(c *deploy.Container) {
 }
 
 // replacesStart says that a mount can replace the start script of the container's image.
-func replacesStart(c *deploy.Container, m deploy.Mount) bool {
+func replacesStart(c *deployment.Container, m deployment.Mount) bool {
 	p := c.KnownImage()
 	return shell.StartsImage.MatchString(m.Target) && (p == nil || strings.Contains(m.Target, p.Start))
 }
@@ -97,7 +97,7 @@ func replacesStart(c *deploy.Container, m deploy.Mount) bool {
 const initFolder = "/docker-entrypoint-initdb.d"
 
 // initScripts returns the paths of the scripts that a mount puts into initFolder.
-func (r *Reader) initScripts(m *deploy.Mount) (paths []string) {
+func (r *Reader) initScripts(m *deployment.Mount) (paths []string) {
 	if !source.Within(m.Target, initFolder) || m.Source == "" {
 		return nil
 	}
@@ -111,12 +111,12 @@ func (r *Reader) initScripts(m *deploy.Mount) (paths []string) {
 }
 
 // initContainer evaluates an init container, and gives c the files that it writes to shared volumes.
-func (r *Reader) initContainer(c, init *deploy.Container) {
+func (r *Reader) initContainer(c, init *deployment.Container) {
 	init.Mounts = append(init.Mounts, sharedFiles(c, init)...)
 	t := r.TraceOf(init)
 	known := len(init.CommandLine()) > 0 && !t.Incomplete()
-	if len(init.CommandLine()) == 0 && slices.ContainsFunc(init.Mounts, func(m deploy.Mount) bool {
-		return m.Durable || deploy.ConfigFolder.MatchString(m.Target)
+	if len(init.CommandLine()) == 0 && slices.ContainsFunc(init.Mounts, func(m deployment.Mount) bool {
+		return m.Durable || deployment.ConfigFolder.MatchString(m.Target)
 	}) {
 		c.Trace.Problems = append(c.Trace.Problems, shell.Problem{At: source.OrPlace(init.Image.Place(), init.At),
 			Name: "initContainers", Why: "this container runs the program of its image on the server's files, and that was not read"})
@@ -129,7 +129,7 @@ func (r *Reader) initContainer(c, init *deploy.Container) {
 	c.Mounts = append(c.Mounts, sharedFiles(init, c)...)
 	files, unlisted := r.ConfigFiles(init)
 	for _, f := range files {
-		shared := slices.ContainsFunc(c.Mounts, func(m deploy.Mount) bool { return m.Source == f.Source })
+		shared := slices.ContainsFunc(c.Mounts, func(m deployment.Mount) bool { return m.Source == f.Source })
 		if !t.Files[f.Path()] && f.Written == nil && !shared && !known && !strings.HasSuffix(f.Path(), ".sh") {
 			// The image's own program may copy the file to where the server reads it.
 			copied := *f.Mount
@@ -138,13 +138,13 @@ func (r *Reader) initContainer(c, init *deploy.Container) {
 		}
 	}
 	for _, m := range unlisted {
-		c.Trace.Missing = append(c.Trace.Missing, deploy.MountedFile{Mount: m})
+		c.Trace.Missing = append(c.Trace.Missing, deployment.MountedFile{Mount: m})
 	}
 }
 
 // sharedFiles returns the files that commands of one container wrote, at the paths at which another one sees them.
-func sharedFiles(from, to *deploy.Container) []deploy.Mount {
-	var out []deploy.Mount
+func sharedFiles(from, to *deployment.Container) []deployment.Mount {
+	var out []deployment.Mount
 	for _, f := range from.Mounts {
 		for _, m := range from.Mounts {
 			if f.Written == nil || m.Volume == "" || !source.Within(f.Target, m.Target) {
@@ -164,7 +164,7 @@ func sharedFiles(from, to *deploy.Container) []deploy.Mount {
 }
 
 // ShellOf returns a new shell in a container.
-func (r *Reader) ShellOf(c *deploy.Container, env source.Items) ContainerShell {
+func (r *Reader) ShellOf(c *deployment.Container, env source.Items) ContainerShell {
 	sh := shell.New(func(sh *shell.Shell) shell.System { return ContainerShell{sh, r, c} }, c.Trace.Trace, r.Budget)
 	sh.Dir, sh.ByHand = c.Dir, !c.Beside.IsZero()
 	for _, it := range env {
@@ -172,7 +172,7 @@ func (r *Reader) ShellOf(c *deploy.Container, env source.Items) ContainerShell {
 		switch {
 		case !c.Pod && it.Value == "${"+it.Name+"}": // Compose passes it on only if the user's shell has it
 		case source.Unset(it.Value):
-			sh.Export(it.Name, deploy.PlaceholderText.ReplaceAllString(it.Value, source.Opaque))
+			sh.Export(it.Name, deployment.PlaceholderText.ReplaceAllString(it.Value, source.Opaque))
 		default:
 			sh.Export(it.Name, it.Value)
 		}

@@ -12,7 +12,7 @@ import (
 // This file names the variables that Compose takes from the user's shell and that reach a command.
 
 // UnsetVariables returns the variables in a value that have neither a value nor a default.
-func UnsetVariables(p *deploy.Project, text string) (names []string) {
+func UnsetVariables(p *deployment.Project, text string) (names []string) {
 	for _, m := range native.WithoutDefault.FindAllStringSubmatch(strings.ReplaceAll(text, "$$", ""), source.MaxServers) {
 		name := m[1] + m[2]
 		if _, set := p.Env[name]; !set && namedVariable.MatchString(name) && WorthNaming(name) && !slices.Contains(names, name) {
@@ -24,7 +24,7 @@ func UnsetVariables(p *deploy.Project, text string) (names []string) {
 
 // accountForShellVariables reports variables that no file sets, which Compose would take from the user's shell. It looks in a service's
 // entrypoint and command, and in the values of the environment variables that its scripts read.
-func (r *Reader) accountForShellVariables(c *deploy.Container, model string) {
+func (r *Reader) accountForShellVariables(c *deployment.Container, model string) {
 	if c.Network == nil {
 		return
 	}

@@ -129,8 +129,8 @@ func (s *Server) keeperDisk() {
 		logs = []string{s.Preset.Log}
 	}
 	m.Disk = diskOf(s.Container, Directories(m.Items, "dataDir"), usual)
-	if m.Disk == deploy.DiskKept && len(logs) > 0 && !s.Durable(logs[0]) {
-		m.Disk, s.MissedDir = deploy.DiskLost, logs[0]
+	if m.Disk == deployment.DiskKept && len(logs) > 0 && !s.Durable(logs[0]) {
+		m.Disk, s.MissedDir = deployment.DiskLost, logs[0]
 	}
 }
 

@@ -1,9 +1,9 @@
-// Package discover finds the deployments of brokers in a directory.
+// Package inputs finds the deployments of brokers in a directory.
 //
 // The importer reads the files of one deployment together, whereas a repository often has several: one for development
 // and one for production, say. This package groups the files by their format (formats.go, walk.go) and reads each group
 // by itself. A file that an earlier group has used is not read again.
-package discover
+package inputs
 
 import (
 	"bytes"

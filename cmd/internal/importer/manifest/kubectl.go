@@ -22,7 +22,7 @@ var (
 // ConfigMap, or nil.
 func (r *Store) createdConfigMap(by source.Place, name string) *source.Tree {
 	for _, folder := range []string{".", "..", "../..", "scripts", "../scripts"} {
-		for _, file := range slices.DeleteFunc(r.Files.List(by, folder), func(file string) bool { return !discover.NotesName.MatchString(file) }) {
+		for _, file := range slices.DeleteFunc(r.Files.List(by, folder), func(file string) bool { return !nearby.NotesName.MatchString(file) }) {
 			f := r.Files.FromDisk(source.Resolve(by, folder+"/"+file))
 			for _, span := range createsConfigMap.FindAllStringIndex(strings.ReplaceAll(f.Text, "\\\n", "  "), -1) {
 				command := f.Text[span[0]:span[1]]

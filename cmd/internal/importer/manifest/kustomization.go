@@ -38,7 +38,7 @@ func (k kustomizeReceiver) Inflate(t, chart *source.Tree) { k.r.Inflate(t, chart
 
 // Inflate hands an entry of helmCharts to the work list.
 func (r *Store) Inflate(t, chart *source.Tree) {
-	rel := deploy.Release{At: chart.At, Chart: chart.Str("repo") + "/" + chart.Str("name"), Version: chart.Str("version"), Pin: chart.PlaceOf("version")}
+	rel := deployment.Release{At: chart.At, Chart: chart.Str("repo") + "/" + chart.Str("name"), Version: chart.Str("version"), Pin: chart.PlaceOf("version")}
 	rel.Name, rel.Namespace = chart.Str("releaseName"), cmp.Or(t.Str("namespace"), chart.Str("namespace"))
 	if !chart.Has("repo") {
 		rel.Folder = r.nearby.ChartIn(chart.At, path.Join(cmp.Or(t.Str("helmGlobals", "chartHome"), "charts"), chart.Str("name")))

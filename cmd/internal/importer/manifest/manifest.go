@@ -13,7 +13,7 @@ import (
 // Store holds the resources.
 type Store struct {
 	work.Env
-	nearby *discover.Finder
+	nearby *nearby.Finder
 	native *native.Reader
 	images *image.Reader
 
@@ -24,7 +24,7 @@ type Store struct {
 }
 
 // New returns a Store that works in env.
-func New(env work.Env, nearby *discover.Finder, native *native.Reader, images *image.Reader) *Store {
+func New(env work.Env, nearby *nearby.Finder, native *native.Reader, images *image.Reader) *Store {
 	return &Store{Env: env, nearby: nearby, native: native, images: images, resourceList: newResourceList(),
 		sought: map[string]bool{}, Folders: map[string][]*source.Tree{}, created: map[string]*source.Tree{}}
 }

@@ -22,7 +22,7 @@ func PodOf(workload *source.Tree) *source.Tree {
 }
 
 // CheckVolumes warns of a data volume that does not belong to one pod, or that does not follow it to another node.
-func (r *Store) CheckVolumes(workload *source.Tree, c *deploy.Container, m *deploy.Machine) {
+func (r *Store) CheckVolumes(workload *source.Tree, c *deployment.Container, m *deployment.Machine) {
 	var shared *source.Tree
 	var at source.Place
 	for _, v := range c.Mounts {
@@ -45,16 +45,16 @@ func (r *Store) CheckVolumes(workload *source.Tree, c *deploy.Container, m *depl
 }
 
 // PodContainers describes the containers of a workload.
-func (r *Store) PodContainers(t *source.Tree) []*deploy.Container {
+func (r *Store) PodContainers(t *source.Tree) []*deployment.Container {
 	pod, name := PodOf(t), source.NameOf(t)
-	var out []*deploy.Container
+	var out []*deployment.Container
 	for _, spec := range pod.Items("containers") {
 		c := r.podContainer(t, pod, spec)
 		c.Name, c.At, c.Replicas, c.Definition = name, t.At, t.Get("spec", "replicas"), spec
 		if t.Str("kind") == "DaemonSet" { // one on each node
 			c.Replicas = t.Get("kind")
 		}
-		c.Hosts, c.Placement = []string{name, t.Str("spec", "serviceName")}, deploy.PlacementOf(pod)
+		c.Hosts, c.Placement = []string{name, t.Str("spec", "serviceName")}, deployment.PlacementOf(pod)
 		c.Hostname, c.Numbered = pod.Str("hostname"), t.Str("kind") == "StatefulSet"
 		if strings.Contains(t.Str("apiVersion"), "beta") { // early versions of Kubernetes took it from an annotation
 			c.Hostname = cmp.Or(c.Hostname, t.Str("spec", "template", "metadata", "annotations", "pod.beta.kubernetes.io/hostname"))
@@ -63,7 +63,7 @@ func (r *Store) PodContainers(t *source.Tree) []*deploy.Container {
 			c.Hostname = cmp.Or(c.Hostname, name)
 		}
 		c.Node, c.Job = c.Placement.Node, strings.HasSuffix(t.Str("kind"), "Job") || (t.Str("kind") == "Pod" && t.Has("metadata", "annotations", "helm.sh/hook"))
-		c.Resources = deploy.LimitsOf(spec.Get("resources"))
+		c.Resources = deployment.LimitsOf(spec.Get("resources"))
 		c.Hooks = [][]shell.Word{shell.WordsOf(spec.Get("lifecycle", "postStart", "exec", "command").Scalars())}
 		for _, probe := range []string{"startupProbe", "readinessProbe", "livenessProbe"} {
 			c.AddProbe(shell.WordsOf(spec.Items(probe, "exec", "command")))
@@ -84,8 +84,8 @@ func (r *Store) PodContainers(t *source.Tree) []*deploy.Container {
 }
 
 // podContainer describes a container of a pod: its image, command, variables and mounts.
-func (r *Store) podContainer(workload, pod, spec *source.Tree) *deploy.Container {
-	c := &deploy.Container{Pod: true, Image: spec.Get("image"), Dir: spec.Str("workingDir"),
+func (r *Store) podContainer(workload, pod, spec *source.Tree) *deployment.Container {
+	c := &deployment.Container{Pod: true, Image: spec.Get("image"), Dir: spec.Str("workingDir"),
 		Entrypoint: shell.WordsOf(spec.Items("command")), Command: shell.WordsOf(spec.Items("args"))}
 	c.User = cmp.Or(spec.Peek("securityContext", "runAsUser"), pod.Peek("securityContext", "runAsUser")).Str()
 	for _, port := range spec.Items("ports") {
@@ -99,7 +99,7 @@ func (r *Store) podContainer(workload, pod, spec *source.Tree) *deploy.Container
 				c.Env = append(c.Env, it)
 			}
 		} else if name != "" && from.Str("configMapRef", "optional") != "true" {
-			c.Absent = append(c.Absent, deploy.Missing{At: from.At, File: "ConfigMap " + name})
+			c.Absent = append(c.Absent, deployment.Missing{At: from.At, File: "ConfigMap " + name})
 		}
 		secret := r.Resource(workload, "Secret", from.Str("secretRef", "name"))
 		if secret == nil && from.Has("secretRef") {
@@ -115,12 +115,12 @@ func (r *Store) podContainer(workload, pod, spec *source.Tree) *deploy.Container
 	for _, v := range spec.Items("volumeMounts") {
 		named := func(t *source.Tree) bool { return cmp.Or(t.Str("name"), t.Str("metadata", "name")) == v.Str("name") }
 		below := path.Join(v.Str("subPath"), v.Str("subPathExpr"))
-		m := deploy.Mount{Target: path.Clean(v.Str("mountPath")), At: v.At, Volume: path.Join(v.Str("name"), below)}
+		m := deployment.Mount{Target: path.Clean(v.Str("mountPath")), At: v.At, Volume: path.Join(v.Str("name"), below)}
 		var claim *source.Tree
 		claims, volumes := workload.Items("spec", "volumeClaimTemplates"), pod.Items("volumes")
 		if i := slices.IndexFunc(claims, named); i >= 0 {
 			m.Durable, m.PerPod, claim = true, true, claims[i]
-			m.Identity = deploy.Volume{"claim": v.Str("name") + "-" + source.NameOf(workload) + "-" + source.UnknownValue,
+			m.Identity = deployment.Volume{"claim": v.Str("name") + "-" + source.NameOf(workload) + "-" + source.UnknownValue,
 				"namespace": source.NamespaceOf(workload), "directory": below}
 		} else if i := slices.IndexFunc(volumes, named); i >= 0 {
 			r.PodVolume(workload, &m, volumes[i], v.Str("subPath"))
@@ -136,24 +136,24 @@ func (r *Store) podContainer(workload, pod, spec *source.Tree) *deploy.Container
 }
 
 // identifyVolume returns the claim or the folder behind a volume of a pod; nil for another kind. Its name counts only within the pod.
-func identifyVolume(workload, volume *source.Tree, below string) deploy.Volume {
+func identifyVolume(workload, volume *source.Tree, below string) deployment.Volume {
 	if claim := volume.Str("persistentVolumeClaim", "claimName"); claim != "" {
-		return deploy.Volume{"claim": claim, "namespace": source.NamespaceOf(workload), "directory": below}
+		return deployment.Volume{"claim": claim, "namespace": source.NamespaceOf(workload), "directory": below}
 	}
 	if folder := cmp.Or(volume.Str("hostPath", "path"), volume.Str("nfs", "path")); folder != "" {
-		return deploy.Volume{"directory": path.Join(folder, below)}
+		return deployment.Volume{"directory": path.Join(folder, below)}
 	}
 	return nil
 }
 
 // PodVolume fills in a mount from the pod's volume.
-func (r *Store) PodVolume(owner *source.Tree, m *deploy.Mount, volume *source.Tree, subPath string) {
-	if dir := volume.Peek("hostPath", "path").Str(); dir != "" && (source.ConfigName.MatchString(m.Target) || deploy.ConfigFolder.MatchString(m.Target)) {
+func (r *Store) PodVolume(owner *source.Tree, m *deployment.Mount, volume *source.Tree, subPath string) {
+	if dir := volume.Peek("hostPath", "path").Str(); dir != "" && (source.ConfigName.MatchString(m.Target) || deployment.ConfigFolder.MatchString(m.Target)) {
 		m.Source = path.Join(dir, subPath)
 	}
 	for _, sourceName := range append([]*source.Tree{volume}, volume.Items("projected", "sources")...) {
 		ref, kind := sourceName.Get("configMap"), "ConfigMap"
-		if ref == nil && (source.ConfigName.MatchString(m.Target) || deploy.ConfigFolder.MatchString(m.Target) || m.Target == "/app") {
+		if ref == nil && (source.ConfigName.MatchString(m.Target) || deployment.ConfigFolder.MatchString(m.Target) || m.Target == "/app") {
 			ref, kind = sourceName.Get("secret"), "Secret" // Bitnami's chart keeps rabbitmq.conf and definitions in Secrets
 		}
 		if ref == nil {
@@ -184,7 +184,7 @@ func (r *Store) PodVolume(owner *source.Tree, m *deploy.Mount, volume *source.Tr
 }
 
 // mountKeys adds the keys of a ConfigMap or Secret that a volume selects to its mount.
-func mountKeys(m *deploy.Mount, ref, data *source.Tree) {
+func mountKeys(m *deployment.Mount, ref, data *source.Tree) {
 	for _, entry := range ref.Items("items") {
 		if data != nil {
 			m.Files[entry.Str("path")] = data.Get(entry.Str("key"))
@@ -221,7 +221,7 @@ func (r *Store) PodVariables(owner *source.Tree, out source.Items, env []*source
 				r.Log.Unread("", value.At, it.Name, "the value is not a text, so Kubernetes rejects it; it is taken as a placeholder")
 			}
 		} else if value != nil {
-			it.Value = deploy.PodReference.ReplaceAllStringFunc(value.Text, r.Budget.Replacing(value.At, func(reference string) string {
+			it.Value = deployment.PodReference.ReplaceAllStringFunc(value.Text, r.Budget.Replacing(value.At, func(reference string) string {
 				name := strings.Trim(reference, "$()")
 				if !out.Has(name) && (image.BrokerVariable.MatchString(it.Name) || image.NodeVariable.MatchString(it.Name)) &&
 					slices.ContainsFunc(env[i:], func(later *source.Tree) bool { return later.Str("name") == name }) {
@@ -249,11 +249,11 @@ func (r *Store) fromField(owner, e *source.Tree) source.Item {
 			r.Log.Assume("", e.At, it.Name, "the pod has no such label or annotation, so the variable is empty unless something adds one; it is assumed to be valid")
 		}
 	} else if field == "metadata.name" || strings.Contains(field, "pod-name") {
-		it.Value = deploy.PodName
+		it.Value = deployment.PodName
 	} else if strings.Contains(field, "pod-index") {
-		it.Value = deploy.PodIndex
+		it.Value = deployment.PodIndex
 	} else if field == "status.podIP" {
-		it.Value = deploy.PodAddress
+		it.Value = deployment.PodAddress
 	} else if !e.Has("valueFrom") {
 		it.Value = ""
 	}

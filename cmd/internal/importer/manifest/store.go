@@ -24,7 +24,7 @@ import (
 // again is a patch, and is merged into the first, unless it is a topic, a queue or a policy of an unknown name.
 func (r *Store) Add(t *source.Tree) {
 	id := t.Str("kind") + " " + source.NamespaceOf(t) + " " + source.NameOf(t) + " " + StrimziCluster(t)
-	separate := deploy.UnresolvedName(source.NameOf(t)) && slices.Contains([]string{"KafkaTopic", "Queue", "Policy", "OperatorPolicy"}, t.Str("kind"))
+	separate := deployment.UnresolvedName(source.NameOf(t)) && slices.Contains([]string{"KafkaTopic", "Queue", "Policy", "OperatorPolicy"}, t.Str("kind"))
 	if i, again := r.byID[id]; again && t.Has("metadata", "name") && !separate {
 		if first := r.resources[i]; first.At != t.At && r.DeploysBroker(first) && r.DeploysBroker(t) {
 			r.Log.Unread("", t.At, source.NameOf(t),
@@ -122,7 +122,7 @@ func (r *Store) distantState() (out []*source.Tree) {
 	}
 	by := cluster.At
 	folders := []string{path.Join(".", strings.Repeat("../", r.nearby.DepthInRepository(by)))}
-	for i, opened := 0, r.Files.Opened; i < len(folders) && r.Files.Opened-opened < discover.MaxInstallers; i++ {
+	for i, opened := 0, r.Files.Opened; i < len(folders) && r.Files.Opened-opened < nearby.MaxInstallers; i++ {
 		entries, own := r.Files.Entries(by, folders[i]),
 			source.Within(filepath.ToSlash(source.FolderOf(by)), filepath.ToSlash(source.FolderOf(source.Place{File: source.Resolve(by, folders[i]+"/file")})))
 		var found []*source.Tree
@@ -137,7 +137,7 @@ func (r *Store) distantState() (out []*source.Tree) {
 			continue
 		}
 		for _, name := range entries {
-			if strings.HasSuffix(name, "/") && name[0] != '.' && name != "node_modules/" && name != "templates/" && !discover.TrialName.MatchString(name) {
+			if strings.HasSuffix(name, "/") && name[0] != '.' && name != "node_modules/" && name != "templates/" && !nearby.TrialName.MatchString(name) {
 				folders = append(folders, path.Join(folders[i], name))
 			}
 		}
@@ -335,7 +335,7 @@ func (r *Store) DeploysBroker(t *source.Tree) bool {
 
 // Runs says that a resource is a workload with a server of a role.
 func (r *Store) Runs(t *source.Tree, role string) bool {
-	return source.WorkloadKind.MatchString(t.Str("kind")) && slices.ContainsFunc(r.PodContainers(t), func(c *deploy.Container) bool {
+	return source.WorkloadKind.MatchString(t.Str("kind")) && slices.ContainsFunc(r.PodContainers(t), func(c *deployment.Container) bool {
 		_, own, _ := r.images.Identify(c)
 		return own == role
 	})

@@ -65,7 +65,7 @@ func (r *Reader) ReadDefinitions(t *source.Tree) {
 	}
 	for _, x := range t.Items("bindings") {
 		if x.Str("destination_type") == "queue" {
-			b.Bindings = append(b.Bindings, deploy.Binding{Vhost: x.Str("vhost"), Exchange: x.Str("source"), Queue: x.Str("destination"), Key: x.Str("routing_key")})
+			b.Bindings = append(b.Bindings, deployment.Binding{Vhost: x.Str("vhost"), Exchange: x.Str("source"), Queue: x.Str("destination"), Key: x.Str("routing_key")})
 		}
 	}
 	for _, p := range t.Items("policies") {
@@ -107,19 +107,19 @@ func (r *Reader) readQueues(t *source.Tree, listed bool) {
 }
 
 // preferListed drops the definition of each queue that the management API lists too.
-func preferListed(queues []*deploy.Queue) []*deploy.Queue {
+func preferListed(queues []*deployment.Queue) []*deployment.Queue {
 	running := map[[2]string]bool{}
 	for _, q := range queues {
 		if q.Listed {
 			running[[2]string{q.Vhost, q.Name}] = true
 		}
 	}
-	return slices.DeleteFunc(queues, func(q *deploy.Queue) bool { return !q.Listed && running[[2]string{q.Vhost, q.Name}] })
+	return slices.DeleteFunc(queues, func(q *deployment.Queue) bool { return !q.Listed && running[[2]string{q.Vhost, q.Name}] })
 }
 
 // Queue reads a queue of definitions or of the topology operator, and returns it.
-func (r *Reader) Queue(q *source.Tree, durable bool) *deploy.Queue {
-	out := &deploy.Queue{Name: q.Str("name"), Vhost: q.Str("vhost"), Cluster: ClusterReference(q), Durable: durable, At: q.At,
+func (r *Reader) Queue(q *source.Tree, durable bool) *deployment.Queue {
+	out := &deployment.Queue{Name: q.Str("name"), Vhost: q.Str("vhost"), Cluster: ClusterReference(q), Durable: durable, At: q.At,
 		AutoDelete: q.Str("auto_delete") == "true" || q.Str("autoDelete") == "true",
 		Kind:       cmp.Or(r.QueueType(q.Get("arguments", "x-queue-type")), r.QueueType(q.Get("type")))}
 	out.Durable = durable || out.Kind == "quorum" || out.Kind == "stream"
@@ -133,7 +133,7 @@ func (r *Reader) Queue(q *source.Tree, durable bool) *deploy.Queue {
 
 // queueMembers reads the members that the management API lists for a quorum queue or stream. They count instead of the
 // number with which it was declared.
-func (r *Reader) queueMembers(q *deploy.Queue, listed *source.Tree) {
+func (r *Reader) queueMembers(q *deployment.Queue, listed *source.Tree) {
 	members, size := listed.Items("members"), map[string]string{"quorum": product.GroupSize, "stream": product.StreamSize}[q.Kind]
 	if len(members) == 0 || size == "" {
 		return
@@ -174,8 +174,8 @@ func QueueType(text string) string {
 }
 
 // PolicyOf reads a policy, with the keys of its definition.
-func PolicyOf(p *source.Tree, applyTo string, definition *source.Tree) *deploy.Policy {
-	out := &deploy.Policy{Name: p.Str("name"), Vhost: p.Str("vhost"), Pattern: p.Str("pattern"), ApplyTo: applyTo, Priority: p.Num(0, "priority"),
+func PolicyOf(p *source.Tree, applyTo string, definition *source.Tree) *deployment.Policy {
+	out := &deployment.Policy{Name: p.Str("name"), Vhost: p.Str("vhost"), Pattern: p.Str("pattern"), ApplyTo: applyTo, Priority: p.Num(0, "priority"),
 		Cluster: ClusterReference(p), At: p.At}
 	if definition != nil && definition.Kind == source.Scalar { // rabbitmqctl --formatter json writes it as a text
 		definition = (&source.Notes{}).ReadJSON(definition.Text, definition.At)

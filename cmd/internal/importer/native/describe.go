@@ -79,7 +79,7 @@ func (r *Reader) DescribedTopics(text string, at source.Place) {
 func (r *Reader) stateOf(topic string, number int, leader string, replicas, isr []int, at source.Place) {
 	partition := fmt.Sprintf("%s-%d", topic, number)
 	if n, err := strconv.Atoi(leader); leader != "" && (err != nil || n < 0) {
-		r.Out.State = append(r.Out.State, deploy.Fact{Kind: "offline", Topic: topic, Partition: partition, At: at,
+		r.Out.State = append(r.Out.State, deployment.Fact{Kind: "offline", Topic: topic, Partition: partition, At: at,
 			Text: i18n.Textf("%s has no leader, so it can be neither written nor read", partition)})
 		return
 	}
@@ -90,7 +90,7 @@ func (r *Reader) stateOf(topic string, number int, leader string, replicas, isr 
 		}
 	}
 	if len(missing) > 0 {
-		fact := deploy.Fact{Kind: "isr", Topic: topic, Partition: partition, InSync: len(isr), Missing: strings.Join(missing, ", "), At: at}
+		fact := deployment.Fact{Kind: "isr", Topic: topic, Partition: partition, InSync: len(isr), Missing: strings.Join(missing, ", "), At: at}
 		fact.Text = i18n.Textf("%s has only %d of %d replicas in sync; missing brokers: %s", partition, len(replicas)-len(missing), len(replicas), fact.Missing)
 		r.Out.State = append(r.Out.State, fact)
 	}
@@ -139,7 +139,7 @@ func (r *Reader) DescribedConfigs(text string, at source.Place) {
 				add = func(list source.Items) { t.Items = append(t.Items, list...) }
 			} else {
 				add = func(list source.Items) {
-					r.Out.Dynamic = append(r.Out.Dynamic, deploy.Dynamic{ID: name, Items: list, At: where})
+					r.Out.Dynamic = append(r.Out.Dynamic, deployment.Dynamic{ID: name, Items: list, At: where})
 				}
 				add(nil)
 			}

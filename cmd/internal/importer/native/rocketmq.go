@@ -15,7 +15,7 @@ import (
 // ParseAsRocketMQ corrects the values that RocketMQ reads otherwise than they look (MixAll.properties2Object). It does not
 // trim numbers and switches, nor words before 5.2. A switch is off unless it is "true", and the default stays in
 // place of a number or a word that it cannot parse. number is the version, or "".
-func (r *Reader) ParseAsRocketMQ(m *deploy.Machine, number string) {
+func (r *Reader) ParseAsRocketMQ(m *deployment.Machine, number string) {
 	trimsWords := number == "" || number == "5" || models.CompareVersions(number, "5.2") >= 0
 	var kept source.Items
 	for _, it := range m.Items {

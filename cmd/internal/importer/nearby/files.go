@@ -1,4 +1,4 @@
-package discover
+package nearby
 
 import (
 	"path"
@@ -118,7 +118,7 @@ func (r *Finder) ChartAbove(by source.Place, folder string, levels int) source.P
 
 // MovedFolder returns the folder of the repository with which the path of a mounted folder ends, if it has
 // configuration files; otherwise "". A file that it lacks is not looked for elsewhere.
-func (r *Finder) MovedFolder(f deploy.MountedFile) string {
+func (r *Finder) MovedFolder(f deployment.MountedFile) string {
 	defer r.Files.Searching()()
 	for rest := path.Clean(f.Source); f.Below != "" && !f.Layer && strings.Contains(rest, "/"); {
 		_, rest, _ = strings.Cut(rest, "/")

@@ -1,6 +1,6 @@
-// Package discover searches around the given files for those that nothing names: Dockerfiles, charts, examples of missing
+// Package nearby searches around the given files for those that nothing names: Dockerfiles, charts, examples of missing
 // files, and notes that tell a version.
-package discover
+package nearby
 
 import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"

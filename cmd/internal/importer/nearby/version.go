@@ -1,4 +1,4 @@
-package discover
+package nearby
 
 import (
 	"cmp"
@@ -29,7 +29,7 @@ var (
 
 // nearbyVersion returns the version of the distribution that holds a server's file, or that in a Dockerfile or a Compose
 // file, up to three folders above, which names the file or one of its folders. The name of a folder comes last.
-func (r *Finder) nearbyVersion(m *deploy.Machine) product.Version {
+func (r *Finder) nearbyVersion(m *deployment.Machine) product.Version {
 	defer r.Files.Searching()()
 	if v := cmp.Or(r.LibraryVersion(m.Model, m.At, ".."), r.LibraryVersion(m.Model, m.At, "../..")); v.Number != "" {
 		return v
@@ -61,7 +61,7 @@ var (
 
 // documentedVersion returns the version that nearby scripts download, or else the one that a README downloads. It searches the folder of
 // a server's file and up to two folders above, within the repository. Files with several versions decide nothing.
-func (r *Finder) documentedVersion(m *deploy.Machine) product.Version {
+func (r *Finder) documentedVersion(m *deployment.Machine) product.Version {
 	defer r.Files.Searching()()
 	for _, folder := range []string{".", "..", "../.."}[:max(2, min(r.DepthInRepository(m.At)+1, 3))] {
 		names := r.Files.FilesBelow(m.At, folder, 0)
@@ -118,7 +118,7 @@ func (r *Finder) LibraryVersion(model string, by source.Place, folder string) pr
 }
 
 // folderVersion returns the version after which the folder of a server's file, or one of the three above it, is named.
-func folderVersion(m *deploy.Machine) product.Version {
+func folderVersion(m *deployment.Machine) product.Version {
 	folder, _ := filepath.Abs(m.At.File) // without a working directory, no name matches
 	for range 4 {
 		folder = filepath.Dir(folder)
@@ -169,7 +169,7 @@ func deployedVersion(model string, f source.File) product.Version {
 }
 
 // VersionOf looks for a version in the order of trust. If it finds none, it returns what the brokers' image says.
-func (r *Finder) VersionOf(machines []*deploy.Machine, written source.Items) product.Version {
+func (r *Finder) VersionOf(machines []*deployment.Machine, written source.Items) product.Version {
 	if r.Options.Version != "" {
 		return product.Version{Number: r.Options.Version, From: source.FromFlag, Why: i18n.Raw("--version")}
 	}
@@ -196,7 +196,7 @@ func (r *Finder) VersionOf(machines []*deploy.Machine, written source.Items) pro
 }
 
 // versionAround looks for a version in the files around those of the servers. If it finds none, it returns the image's.
-func (r *Finder) versionAround(machines []*deploy.Machine, image product.Version) product.Version {
+func (r *Finder) versionAround(machines []*deployment.Machine, image product.Version) product.Version {
 	if len(machines) > 0 && machines[0].Loose && image == (product.Version{}) {
 		return cmp.Or(r.nearbyVersion(machines[0]), r.documentedVersion(machines[0]))
 	}

@@ -1,4 +1,4 @@
-package discover
+package nearby
 
 import (
 	"testing"
@@ -11,6 +11,6 @@ import (
 
 func TestVersionInTheNameOfAFolder(t *testing.T) {
 	for folder, want := range map[string]string{"4.5.2": "4.5.2", "rocketmq-4.9.4": "4.9.4", "1.0.0": "", "app-4.5.2": ""} {
-		require.Equal(t, want, folderVersion(&deploy.Machine{Model: "rocketmq", At: source.Place{File: folder + "/conf/broker.conf"}}).Number, folder)
+		require.Equal(t, want, folderVersion(&deployment.Machine{Model: "rocketmq", At: source.Place{File: folder + "/conf/broker.conf"}}).Number, folder)
 	}
 }

@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"cmp"
@@ -13,15 +13,15 @@ import (
 // This file checks the addresses of servers on hosts and in pods. Those in a Compose project are left to network.go.
 
 // workloadOf returns the workload that runs a server, or nil.
-func (r *Runner) workloadOf(m *deploy.Machine) *source.Tree {
-	if i := slices.IndexFunc(r.Out.Pods, func(p deploy.Pods) bool { return p.Machine.At == m.At && p.Machine.Name == m.Name }); i >= 0 {
+func (r *Runner) workloadOf(m *deployment.Machine) *source.Tree {
+	if i := slices.IndexFunc(r.Out.Pods, func(p deployment.Pods) bool { return p.Machine.At == m.At && p.Machine.Name == m.Name }); i >= 0 {
 		return r.Out.Pods[i].Workload
 	}
 	return nil
 }
 
 // apart says that localhost does not lead from one server to another.
-func (r *Runner) apart(m, other *deploy.Machine) bool {
+func (r *Runner) apart(m, other *deployment.Machine) bool {
 	if own := r.workloadOf(m); own != nil {
 		return manifest.PodOf(own).Str("hostNetwork") != "true" && (own != r.workloadOf(other) || (m.Role == other.Role && m.Name != other.Name && m.At == other.At))
 	}
@@ -29,31 +29,31 @@ func (r *Runner) apart(m, other *deploy.Machine) bool {
 }
 
 // addressed returns the only candidate that has the name of a host or of a Service; nil if that is not known.
-func (r *Runner) addressed(host string, candidates []*deploy.Machine) *deploy.Machine {
-	service := cmp.Or(source.Only(r.manifests.Resources(), manifest.IsNamed("Service", deploy.ShortHost(host)))...)
-	found := slices.DeleteFunc(slices.Clone(candidates), func(c *deploy.Machine) bool {
+func (r *Runner) addressed(host string, candidates []*deployment.Machine) *deployment.Machine {
+	service := cmp.Or(source.Only(r.manifests.Resources(), manifest.IsNamed("Service", deployment.ShortHost(host)))...)
+	found := slices.DeleteFunc(slices.Clone(candidates), func(c *deployment.Machine) bool {
 		if workload := r.workloadOf(c); workload != nil {
 			return service == nil || !manifest.Selects(service, workload)
 		}
-		return c.Network != nil || !c.Deployed() || !deploy.AnswersTo(c.Hosts, host)
+		return c.Network != nil || !c.Deployed() || !deployment.AnswersTo(c.Hosts, host)
 	})
-	if len(found) != 1 || found[0].Count > 1 || deploy.Loopback(host) || source.Unset(host) {
+	if len(found) != 1 || found[0].Count > 1 || deployment.Loopback(host) || source.Unset(host) {
 		return nil
 	}
 	return found[0]
 }
 
 // checkAddresses warns of the links of a server that lead to none of the candidates, or to the wrong one.
-func (r *Runner) checkAddresses(m *deploy.Machine, links []deploy.Link, candidates []*deploy.Machine) {
-	near := len(slices.DeleteFunc(slices.Clone(candidates), func(c *deploy.Machine) bool { return r.apart(m, c) }))
+func (r *Runner) checkAddresses(m *deployment.Machine, links []deployment.Link, candidates []*deployment.Machine) {
+	near := len(slices.DeleteFunc(slices.Clone(candidates), func(c *deployment.Machine) bool { return r.apart(m, c) }))
 	local := 0
 	for _, l := range links {
-		if deploy.Localhost(l.Host) {
+		if deployment.Localhost(l.Host) {
 			local++
 		}
 		switch target := r.addressed(l.Host, candidates); {
 		case l.Item.From != "" || source.Unset(l.Host):
-		case deploy.Localhost(l.Host) && local > near && near < len(candidates):
+		case deployment.Localhost(l.Host) && local > near && near < len(candidates):
 			r.suspect(m, l.Item, "localhost does not lead to the servers on other hosts or in other pods; the cluster is simulated as if it did")
 		case lacksPort(l):
 			r.broken(m, l.Item, noPort)
@@ -64,15 +64,15 @@ func (r *Runner) checkAddresses(m *deploy.Machine, links []deploy.Link, candidat
 }
 
 // checkTarget compares the id and the port in a link with those of the server to which it leads.
-func (r *Runner) checkTarget(m *deploy.Machine, l deploy.Link, target *deploy.Machine) {
+func (r *Runner) checkTarget(m *deployment.Machine, l deployment.Link, target *deployment.Machine) {
 	differs := func(id string) bool {
 		return id != "" && l.ID != "" && l.ID != l.Host && id != l.ID && !source.Unset(id+l.ID)
 	}
 	open := target.Listens()
 	switch name := l.Item.Name; {
-	case name == "controller.quorum.voters" && differs(deploy.BrokerID(target)):
+	case name == "controller.quorum.voters" && differs(deployment.BrokerID(target)):
 		r.broken(m, l.Item,
-			"the voter %s is addressed as %s, which has the id %s; the quorum is simulated as if they matched", l.ID, source.Short(l.Host), deploy.BrokerID(target))
+			"the voter %s is addressed as %s, which has the id %s; the quorum is simulated as if they matched", l.ID, source.Short(l.Host), deployment.BrokerID(target))
 	case name == "dLegerPeers" && target == m && differs(m.Items.Get("dLegerSelfId")):
 		r.broken(m, l.Item, "the list does not name %s under its id %s, so it does not join the others; it is simulated as a member",
 			m.Label(), source.Short(m.Items.Get("dLegerSelfId")))
@@ -86,10 +86,10 @@ func (r *Runner) checkTarget(m *deploy.Machine, l deploy.Link, target *deploy.Ma
 }
 
 // checkLocalBinds warns of a listener that is bound to localhost, although servers elsewhere need it.
-func (r *Runner) checkLocalBinds(m *deploy.Machine, all []*deploy.Machine) {
+func (r *Runner) checkLocalBinds(m *deployment.Machine, all []*deployment.Machine) {
 	for _, l := range m.Binds() {
 		needed := l.ID == m.InterBrokerName() || m.NamedToOthers(l)
-		if deploy.Localhost(l.Host) && needed && slices.ContainsFunc(all, func(o *deploy.Machine) bool { return o.Role == "broker" && r.apart(m, o) }) {
+		if deployment.Localhost(l.Host) && needed && slices.ContainsFunc(all, func(o *deployment.Machine) bool { return o.Role == "broker" && r.apart(m, o) }) {
 			r.suspect(m, l.Item, "the listener is bound to localhost, so servers on other hosts or in other pods do not reach it; it is simulated as reachable")
 		}
 	}

@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"cmp"
@@ -12,21 +12,21 @@ import (
 // This file checks the addresses and ports on which servers listen.
 
 // checkBinds warns of a Compose service that listens on an address that it does not have, or that nothing else reaches.
-func (r *Runner) checkBinds(m *deploy.Machine) {
+func (r *Runner) checkBinds(m *deployment.Machine) {
 	if !m.Isolated() {
 		return
 	}
 	for _, l := range m.Binds() {
 		address, mapped := m.Network.Extra[l.Host]
-		switch own := deploy.AnswersTo(m.Hosts, l.Host) || deploy.AnswersTo(m.Hosts, deploy.ShortHost(l.Host)) ||
-			(mapped && (deploy.Loopback(address) || deploy.AnswersTo(m.Hosts, address))); {
+		switch own := deployment.AnswersTo(m.Hosts, l.Host) || deployment.AnswersTo(m.Hosts, deployment.ShortHost(l.Host)) ||
+			(mapped && (deployment.Loopback(address) || deployment.AnswersTo(m.Hosts, address))); {
 		case own || source.Unset(l.Host) || source.PlaceholderHost.MatchString(l.Host) || strings.Contains(l.Host, ":") || net.ParseIP(l.Host).IsUnspecified():
-		case !deploy.Loopback(l.Host) && deploy.AnswersTo(m.Network.Project.Names, l.Host):
+		case !deployment.Loopback(l.Host) && deployment.AnswersTo(m.Network.Project.Names, l.Host):
 			r.broken(m, l.Item, "%s belongs to another service, so %s cannot listen on it and does not start; it is simulated as running", l.Host, m.Label())
-		case !deploy.Loopback(l.Host) && !m.Network.Project.Resolves(l.Host):
+		case !deployment.Loopback(l.Host) && !m.Network.Project.Resolves(l.Host):
 			r.suspect(m, l.Item,
 				"no file gives the container the address %s, without which the server cannot listen on it and does not start; it is simulated as running", l.Host)
-		case deploy.Loopback(l.Host) && (m.NamedToOthers(l) || m.Network.Publishes(l.Port)):
+		case deployment.Loopback(l.Host) && (m.NamedToOthers(l) || m.Network.Publishes(l.Port)):
 			r.Log.Assume(m.Model, l.Item.At, cmp.Or(l.Item.As, l.Item.Name),
 				"port %s is open only on localhost, which is the container itself, so neither the host nor other containers reach it; it is simulated as reachable",
 				source.Short(cmp.Or(l.Port, m.Items.Get("clientPort"))))
@@ -36,7 +36,7 @@ func (r *Runner) checkBinds(m *deploy.Machine) {
 
 // checkSharedPorts warns of servers that listen on the same port of one host.
 func (r *Runner) checkSharedPorts(machines Servers) {
-	taken := map[string]*deploy.Machine{}
+	taken := map[string]*deployment.Machine{}
 	for _, m := range machines {
 		network, ports, from := m.SharedPorts()
 		for _, port := range ports {
@@ -53,10 +53,10 @@ func (r *Runner) checkSharedPorts(machines Servers) {
 // checkPublishedPorts warns of servers that publish the same port of their host.
 func (r *Runner) checkPublishedPorts(machines Servers) {
 	type hostPort struct {
-		project      *deploy.Project
+		project      *deployment.Project
 		placed, port string
 	}
-	ports := map[hostPort]*deploy.Machine{}
+	ports := map[hostPort]*deployment.Machine{}
 	for _, m := range machines {
 		if m.Network == nil {
 			continue

@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"cmp"
@@ -58,14 +58,14 @@ func (r *Runner) checkExternalAccess(c work.KafkaChart, t *source.Tree) {
 // checkOwnListeners names the values that replace the listeners which Bitnami's chart generates. All pods get the same
 // text, in which only a variable or the chart's advertised-address-placeholder can differ (scripts-configmap.yaml).
 func (r *Runner) checkOwnListeners(c work.KafkaChart) {
-	brokers := slices.DeleteFunc(deploy.EachServer(c.Servers), func(m *deploy.Machine) bool { return !deploy.IsBroker(m) })
+	brokers := slices.DeleteFunc(deployment.EachServer(c.Servers), func(m *deployment.Machine) bool { return !deployment.IsBroker(m) })
 	values, keys := c.User.Peek("listeners"), []string{"advertisedListeners", "overrideListeners", "securityProtocolMap"}
 	if c.Legacy {
 		values, keys = c.User, []string{"advertisedListeners", "listeners", "listenerSecurityProtocolMap"}
 	}
-	advertised := deploy.ListenersOf(strings.Join(values.Peek(keys[0]).Texts(), ","))
+	advertised := deployment.ListenersOf(strings.Join(values.Peek(keys[0]).Texts(), ","))
 	for _, l := range advertised {
-		if len(brokers) > 1 && deploy.DottedName.MatchString(l.Host) && !strings.Contains(l.Host, "placeholder") && source.Digits.MatchString(l.Port) {
+		if len(brokers) > 1 && deployment.DottedName.MatchString(l.Host) && !strings.Contains(l.Host, "placeholder") && source.Digits.MatchString(l.Port) {
 			if len(advertised) == 1 { // the brokers use it too
 				r.suspect(brokers[0], source.Item{Name: keys[0], At: values.PlaceOf(keys[0])}, sharedAddress, brokers[0].Label())
 			} else {

@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/deployment"
@@ -69,11 +69,11 @@ func onServer(model string, steps ...func(serverCheck)) func(*Runner, any) {
 
 // onPods is on for a Kubernetes workload.
 func onPods(step func(pods)) func(*Runner, any) {
-	return on(func(r *Runner, p deploy.Pods) { step(pods{r, p}) })
+	return on(func(r *Runner, p deployment.Pods) { step(pods{r, p}) })
 }
 
 // onEachServer is on for any server, once its settings are complete.
-func onEachServer(step func(*Runner, *deploy.Machine)) func(*Runner, any) {
+func onEachServer(step func(*Runner, *deployment.Machine)) func(*Runner, any) {
 	return on(func(r *Runner, servers Servers) {
 		for _, m := range servers {
 			step(r, m)
@@ -91,7 +91,7 @@ func onKafka(steps ...func(kafkaCheck)) func(*Runner, any) {
 }
 
 // onKafkaServer is on for each broker and controller of a Kafka cluster.
-func onKafkaServer(step func(kafkaCheck, *deploy.Machine)) func(*Runner, any) {
+func onKafkaServer(step func(kafkaCheck, *deployment.Machine)) func(*Runner, any) {
 	return onKafka(func(k kafkaCheck) {
 		for _, m := range k.Servers {
 			step(k, m)
@@ -100,7 +100,7 @@ func onKafkaServer(step func(kafkaCheck, *deploy.Machine)) func(*Runner, any) {
 }
 
 // onJoiningNode is on for each of several RabbitMQ nodes that are configured to join each other.
-func onJoiningNode(step func(r *Runner, m *deploy.Machine, nodes []*deploy.Machine)) func(*Runner, any) {
+func onJoiningNode(step func(r *Runner, m *deployment.Machine, nodes []*deployment.Machine)) func(*Runner, any) {
 	return on(func(r *Runner, c RabbitMQ) {
 		if c.Joining && len(c.Nodes) > 1 {
 			for _, m := range c.Nodes {

@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"testing"
@@ -19,7 +19,7 @@ func TestFixesAPI(t *testing.T) {
 
 func TestNoFaultRestsOnAnUnknownPart(t *testing.T) {
 	r := &Runner{Env: work.NewEnv(work.Options{}, source.Access{})}
-	r.broken(&deploy.Machine{Model: "kafka"}, source.Item{Name: "listeners", Value: "a" + source.UnknownValue}, stops, "it is wrong")
+	r.broken(&deployment.Machine{Model: "kafka"}, source.Item{Name: "listeners", Value: "a" + source.UnknownValue}, stops, "it is wrong")
 	require.Empty(t, r.Out.Faults)
 	require.Len(t, r.Log.Warnings, 1)
 }

@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"cmp"
@@ -43,7 +43,7 @@ func (r *Runner) checkServices(c work.ComposeProject) {
 var misplacedVariable = lazyregexp.New(`^[A-Za-z_][\w.]*=`)
 
 // checkEntries warns of variables in a service's other lists, and of volumes whose place in the container is not known.
-func (r *Runner) checkEntries(p *deploy.Project, t *source.Tree, m *deploy.Machine) {
+func (r *Runner) checkEntries(p *deployment.Project, t *source.Tree, m *deployment.Machine) {
 	for _, list := range []string{"volumes", "ports", "expose"} {
 		for _, v := range t.Peek(list).Items() {
 			target := p.Volume(v, "").Target
@@ -59,8 +59,8 @@ func (r *Runner) checkEntries(p *deploy.Project, t *source.Tree, m *deploy.Machi
 }
 
 // checkMountTargets warns of a volume that a later one of the same list replaces. An override file does so on purpose.
-func (r *Runner) checkMountTargets(p *deploy.Project, t *source.Tree) {
-	mounts := map[string]deploy.Mount{} // by target
+func (r *Runner) checkMountTargets(p *deployment.Project, t *source.Tree) {
+	mounts := map[string]deployment.Mount{} // by target
 	for _, v := range t.Peek("volumes").Items() {
 		m := p.Volume(v, "")
 		if old := mounts[m.Target]; old.Durable && old.Store != m.Store && old.At.File == m.At.File &&
@@ -72,7 +72,7 @@ func (r *Runner) checkMountTargets(p *deploy.Project, t *source.Tree) {
 }
 
 // checkReferences warns of the volumes, networks and services that a service names and the project lacks.
-func (r *Runner) checkReferences(p *deploy.Project, t *source.Tree) {
+func (r *Runner) checkReferences(p *deployment.Project, t *source.Tree) {
 	for _, v := range t.Items("volumes") {
 		if name := p.Volume(v, "").Volume; name != "" && !source.Unset(name) && p.Volumes.Peek(name) == nil {
 			r.Log.Warn(v.At, "volumes", "Compose rejects a volume that is not declared under volumes:; it is read as if it were")

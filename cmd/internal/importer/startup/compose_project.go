@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"cmp"
@@ -35,7 +35,7 @@ func (r *Runner) checkProject(c work.ComposeProject) {
 				r.Log.Assume("", k.At, k.Name, "a service has no such key, so Compose rejects the project; it is read without the key")
 			}
 		}
-		i := slices.IndexFunc(servers, func(m *deploy.Machine) bool { return m.Name == s.Name })
+		i := slices.IndexFunc(servers, func(m *deployment.Machine) bool { return m.Name == s.Name })
 		if i < 0 && s.Value.Has("profiles") {
 			continue
 		}
@@ -67,7 +67,7 @@ func dependencies(service *source.Tree) []string {
 }
 
 // dependsOn says that one service requires another, directly or not.
-func dependsOn(p *deploy.Project, from, to string, seen map[string]bool) bool {
+func dependsOn(p *deployment.Project, from, to string, seen map[string]bool) bool {
 	seen[from] = true
 	return slices.ContainsFunc(dependencies(p.Services.Peek(from)), func(next string) bool {
 		return next == to || (!seen[next] && dependsOn(p, next, to, seen))
@@ -75,7 +75,7 @@ func dependsOn(p *deploy.Project, from, to string, seen map[string]bool) bool {
 }
 
 // checkAwaited warns of a server that waits for the health of a known image without a health check.
-func (r *Runner) checkAwaited(p *deploy.Project, service *source.Tree, m *deploy.Machine) {
+func (r *Runner) checkAwaited(p *deployment.Project, service *source.Tree, m *deployment.Machine) {
 	for _, k := range service.Peek("depends_on").Pairs() {
 		other := p.Services.Peek(k.Name)
 		if image, _ := source.SplitImage(other.Str("image")); k.Value.Str("condition") == "service_healthy" && product.PresetFor("image", image) != nil &&
@@ -87,11 +87,11 @@ func (r *Runner) checkAwaited(p *deploy.Project, service *source.Tree, m *deploy
 }
 
 // checkTakenPorts warns of a service that is no server and publishes a port that a server publishes too.
-func (r *Runner) checkTakenPorts(service source.Key, servers []*deploy.Machine) {
+func (r *Runner) checkTakenPorts(service source.Key, servers []*deployment.Machine) {
 	for _, port := range service.Value.Items("ports") {
-		found := deploy.PublishedPort.FindStringSubmatch(strings.TrimSpace(port.Str()))
+		found := deployment.PublishedPort.FindStringSubmatch(strings.TrimSpace(port.Str()))
 		for _, m := range servers {
-			if n := cmp.Or(m.Network, &deploy.Network{}); found != nil && n.Published[found[2]] != "" && !n.Swarm &&
+			if n := cmp.Or(m.Network, &deployment.Network{}); found != nil && n.Published[found[2]] != "" && !n.Swarm &&
 				!n.Project.OwnAddresses && !service.Value.Has("network_mode") {
 				r.Log.Assume(m.Model, port.At, "ports", "%s publishes this port too, so only one of the two services starts; the server is simulated as running", m.Label())
 			}

@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"net/netip"
@@ -28,7 +28,7 @@ func exceedsPorts(text string) bool {
 }
 
 // checkValues warns of the values with which Docker does not create a server's container.
-func (r *Runner) checkValues(p *deploy.Project, t *source.Tree, m *deploy.Machine) {
+func (r *Runner) checkValues(p *deployment.Project, t *source.Tree, m *deployment.Machine) {
 	reject := func(name string, v *source.Tree) {
 		r.Log.Assume(m.Model, v.At, name, "Docker does not accept this value here; the server is simulated as running")
 	}

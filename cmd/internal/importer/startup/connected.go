@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"cmp"
@@ -15,18 +15,18 @@ import (
 
 // checkConnected warns of each group of brokers that shares no coordinator and no peer with the first.
 func (r *Runner) checkConnected(machines Members) {
-	groups := deploy.Sets{}
-	var brokers []*deploy.Machine
-	keys := map[*deploy.Machine]string{}
+	groups := deployment.Sets{}
+	var brokers []*deployment.Machine
+	keys := map[*deployment.Machine]string{}
 	for _, m := range machines {
 		peers := peerKeys(m, machines)
-		if len(peers) > 0 && deploy.IsBroker(m) && !slices.ContainsFunc(r.Out.Faults, func(f deploy.Fault) bool { return f.At == m.MemberLinks()[0].Item.At }) {
+		if len(peers) > 0 && deployment.IsBroker(m) && !slices.ContainsFunc(r.Out.Faults, func(f deployment.Fault) bool { return f.At == m.MemberLinks()[0].Item.At }) {
 			brokers, keys[m] = append(brokers, m), peers[0]
 		}
 		if m.Role == "zookeeper" && !m.Standalone && len(peers) == 0 {
 			peers = []string{"an ensemble whose members are not known"}
 		}
-		if m.Role != "broker" || m.Model == "rabbitmq" || deploy.IsController(m) {
+		if m.Role != "broker" || m.Model == "rabbitmq" || deployment.IsController(m) {
 			peers = append(peers, m.Hosts[:min(1, len(m.Hosts))]...)
 		}
 		groups.Join(peers)
@@ -51,7 +51,7 @@ func (r *Runner) checkConnected(machines Members) {
 
 // peerKeys identifies the servers that m names: by their address, and by their first name if they are among the
 // machines. It returns nil if one of them is not known.
-func peerKeys(m *deploy.Machine, machines []*deploy.Machine) (out []string) {
+func peerKeys(m *deployment.Machine, machines []*deployment.Machine) (out []string) {
 	for _, l := range m.MemberLinks() {
 		target := linkedServer(m, machines, l)
 		if target != nil {
@@ -60,7 +60,7 @@ func peerKeys(m *deploy.Machine, machines []*deploy.Machine) (out []string) {
 		switch {
 		case source.Unset(l.Item.Value) || source.Unset(l.Host):
 			return nil
-		case !deploy.Loopback(l.Host) && (target == nil || !target.HasNamesake(l.Host, machines)):
+		case !deployment.Loopback(l.Host) && (target == nil || !target.HasNamesake(l.Host, machines)):
 			out = append(out, strings.ToLower(l.Host))
 		case target == nil && (l.Item.Name == "zookeeper.connect" || (l.Item.Name == "namesrvAddr" && m.Loose)):
 			out = append(out, "localhost")
@@ -70,11 +70,11 @@ func peerKeys(m *deploy.Machine, machines []*deploy.Machine) (out []string) {
 }
 
 // linkedServer returns the server that a link of m names, or nil.
-func linkedServer(m *deploy.Machine, machines []*deploy.Machine, l deploy.Link) *deploy.Machine {
+func linkedServer(m *deployment.Machine, machines []*deployment.Machine, l deployment.Link) *deployment.Machine {
 	target, _ := m.Reached(l, machines)
-	for _, o := range append([]*deploy.Machine{m}, machines...) { // of namesakes, the one on its own host
-		named := deploy.AnswersTo(o.Hosts, l.Host) || deploy.AnswersTo(o.Hosts, deploy.ShortHost(l.Host))
-		if deploy.Loopback(l.Host) {
+	for _, o := range append([]*deployment.Machine{m}, machines...) { // of namesakes, the one on its own host
+		named := deployment.AnswersTo(o.Hosts, l.Host) || deployment.AnswersTo(o.Hosts, deployment.ShortHost(l.Host))
+		if deployment.Loopback(l.Host) {
 			named = o == m && len(m.Hosts) > 0 && m.Host != ""
 		}
 		if named && (target == nil || (m.Network == nil && o.Host == m.Host && target.Host != m.Host)) {

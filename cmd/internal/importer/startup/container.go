@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"cmp"
@@ -57,7 +57,7 @@ func (s serverCheck) checkEnding() {
 	}
 	code := strings.Join(append(shell.TextsOf(s.CommandLine()), s.Trace.Scripts...), "\n")
 	if last != nil && !s.Machine.Installed && s.Beside.IsZero() && (s.Network != nil || s.Pod) &&
-		!s.Trace.Incomplete() && !keepsRunning.MatchString(discover.CommentLine.ReplaceAllString(code, "")) {
+		!s.Trace.Incomplete() && !keepsRunning.MatchString(nearby.CommentLine.ReplaceAllString(code, "")) {
 		s.r.broken(s.Machine, source.Item{Name: last.Name, At: last.At},
 			"the server runs in the background and the command then ends, which stops the container; the server is simulated as running")
 	}
@@ -89,7 +89,7 @@ var (
 
 // checkNamedFiles warns of the first file that the server needs and that no mount provides.
 func (s serverCheck) checkNamedFiles() {
-	if (s.Network == nil && !s.Pod) || s.Trace.Incomplete() || slices.ContainsFunc(s.Mounts, func(m deploy.Mount) bool { return !path.IsAbs(m.Target) }) {
+	if (s.Network == nil && !s.Pod) || s.Trace.Incomplete() || slices.ContainsFunc(s.Mounts, func(m deployment.Mount) bool { return !path.IsAbs(m.Target) }) {
 		return
 	}
 	listable := s.Network != nil && s.Network.Project.Script == nil && s.r.Files.Access.List != nil
@@ -111,7 +111,7 @@ func (s serverCheck) checkNamedFiles() {
 }
 
 // nothingProvides says that no mount, image or command can have put a file into the container.
-func (s serverCheck) nothingProvides(it source.Item, m *deploy.Mount) bool {
+func (s serverCheck) nothingProvides(it source.Item, m *deployment.Mount) bool {
 	return m == nil && s.Built == nil && s.StartsAsShipped() &&
 		!strings.Contains(shell.Joined(s.CommandLine())+s.r.images.ScriptsOf(s.Container), path.Dir(it.Value)) &&
 		!s.Definition.Has("secrets") && !imageFolder.MatchString(it.Value)
@@ -122,7 +122,7 @@ func (s serverCheck) checkDataDirectory() {
 	if v := s.VolumeAt(s.DataDir); v != nil && v.ReadOnly && v.Durable {
 		s.r.suspect(s.Machine, source.Item{At: v.At}, stops, i18n.T("the data directory is mounted read-only"))
 	}
-	if it := s.Machine.Items.Find("log.dirs"); it != nil && s.Network != nil && deploy.IsBroker(s.Machine) &&
+	if it := s.Machine.Items.Find("log.dirs"); it != nil && s.Network != nil && deployment.IsBroker(s.Machine) &&
 		s.Preset.Volume != "" && path.Dir(s.Preset.Volume) == s.DataDir {
 		s.r.suspect(s.Machine, *it, stops, i18n.Textf("Kafka takes the image's folder %s for a partition", s.Preset.Volume))
 	}
@@ -200,7 +200,7 @@ func (s serverCheck) checkUnreached() {
 		if c.Behind == nil || c.Setup || (c.Name == c.Behind.Name && shell.Joined(c.Args) == shell.Joined(c.Behind.Args)) { // that is a restart
 			continue
 		}
-		switch creates := c.IsTool() && deploy.CreatesState.MatchString(shell.Joined(c.Args)); {
+		switch creates := c.IsTool() && deployment.CreatesState.MatchString(shell.Joined(c.Args)); {
 		case creates && c.Behind.Selected:
 			s.Machine.Bypassed = c
 		case creates:
@@ -218,8 +218,8 @@ const neverReached i18n.Msg = "%s stays in the foreground, so this command is ne
 
 // checkBypassed warns of a command that every broker leaves to the others. A single one has nothing to join.
 func (r *Runner) checkBypassed(machines Servers) {
-	brokers := slices.DeleteFunc(deploy.EachServer(machines), func(m *deploy.Machine) bool { return m.Role != "broker" })
-	if len(brokers) == 0 || slices.ContainsFunc(brokers, func(m *deploy.Machine) bool { return m.Bypassed == nil }) {
+	brokers := slices.DeleteFunc(deployment.EachServer(machines), func(m *deployment.Machine) bool { return m.Role != "broker" })
+	if len(brokers) == 0 || slices.ContainsFunc(brokers, func(m *deployment.Machine) bool { return m.Bypassed == nil }) {
 		return
 	}
 	if c := brokers[0].Bypassed; len(brokers) > 1 || !c.Has("join_cluster") {
@@ -265,7 +265,7 @@ func (s serverCheck) checkExits() {
 }
 
 // reportExit reports the first of the image's tests that the variables fail.
-func (s serverCheck) reportExit(env source.Items, report func(m *deploy.Machine, it source.Item, why i18n.Msg, args ...any)) {
+func (s serverCheck) reportExit(env source.Items, report func(m *deployment.Machine, it source.Item, why i18n.Msg, args ...any)) {
 	number := s.Machine.Version.Number
 	if (s.Machine.Version.Latest && number == "") || number == "3" {
 		number = "99"
@@ -296,7 +296,7 @@ func (s serverCheck) reportExit(env source.Items, report func(m *deploy.Machine,
 // checkStartScript reports a command that is nothing but a program which the known image lacks.
 func (s serverCheck) checkStartScript() {
 	if s.Preset.Name != "" && s.Built == nil && len(s.Trace.Calls) == 1 && len(s.Trace.Missing) == 0 &&
-		!deploy.Understood(s.Trace.Calls[0]) && len(s.Trace.Calls[0].Args) == 0 {
+		!deployment.Understood(s.Trace.Calls[0]) && len(s.Trace.Calls[0].Args) == 0 {
 		s.r.suspect(s.Machine, source.Item{Name: "command", At: s.Trace.Calls[0].At},
 			"the image %s has no such start script, so the server probably does not start; it is simulated as running", s.Preset.Name)
 	}
@@ -309,8 +309,8 @@ func (s serverCheck) checkExtraHosts() {
 	}
 	for _, entry := range s.Definition.Items("extra_hosts") {
 		name, address, _ := strings.Cut(strings.Replace(entry.Text, "=", ":", 1), ":")
-		if deploy.Loopback(address) && !slices.Contains(s.Hosts, name) &&
-			slices.Contains((&deploy.Machine{Items: slices.Concat(s.Machine.Defaults, s.Machine.Items)}).Peers(), name) {
+		if deployment.Loopback(address) && !slices.Contains(s.Hosts, name) &&
+			slices.Contains((&deployment.Machine{Items: slices.Concat(s.Machine.Defaults, s.Machine.Items)}).Peers(), name) {
 			s.r.suspect(s.Machine, source.Item{Name: "extra_hosts", At: entry.At},
 				"the server resolves %s to its own container, so it does not reach that host; this is not simulated", source.Short(name))
 		}

@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"cmp"
@@ -63,7 +63,7 @@ var furtherDirectory = source.AnyOf(`RABBITMQ_(QUORUM|STREAM)_DIR storePathRootD
 func (s serverCheck) checkFurtherDirectories() {
 	for _, it := range slices.Concat(s.Env, s.Machine.Items) {
 		dir := path.Clean(strings.TrimSpace(it.Value))
-		if furtherDirectory.MatchString(it.Name) && s.Machine.Disk == deploy.DiskKept && !s.Machine.Installed &&
+		if furtherDirectory.MatchString(it.Name) && s.Machine.Disk == deployment.DiskKept && !s.Machine.Installed &&
 			path.IsAbs(dir) && !source.Unset(dir) && !s.Durable(dir) {
 			s.r.Log.Assume(s.Machine.Model, it.At, it.Name,
 				"no volume holds this directory, so a recreated container loses that part of the data; this is not simulated")

@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"slices"
@@ -36,8 +36,8 @@ func (s serverCheck) checkBeforeStart() {
 			s.r.suspect(s.Machine, source.Item{Name: c.Name, At: c.At}, "this command never returns, so the server does not start; it is simulated as running")
 		case c.ControlsOwnNode() && (c.Awaited || !c.Has("status")):
 			s.r.Log.Assume(s.Machine.Model, c.At, c.Name, "this command needs the server, which starts only after it; it is simulated as if it succeeded")
-		case c.Awaited && slices.Contains([]string{"nc", "ping", "nslookup"}, c.Name) && s.Machine.Isolated() && deploy.HostLabel.MatchString(host) &&
-			!deploy.Loopback(host) && !source.Digits.MatchString(host) && s.Network.Extra[host] == "" && !s.Network.Project.Resolves(host):
+		case c.Awaited && slices.Contains([]string{"nc", "ping", "nslookup"}, c.Name) && s.Machine.Isolated() && deployment.HostLabel.MatchString(host) &&
+			!deployment.Loopback(host) && !source.Digits.MatchString(host) && s.Network.Extra[host] == "" && !s.Network.Project.Resolves(host):
 			s.r.Log.Assume(s.Machine.Model, c.At, c.Name, "the script waits for %s, and no service has that name; the wait is assumed to end", host)
 		default:
 			continue
@@ -123,7 +123,7 @@ func (s serverCheck) checkFollowedLog() {
 	case last.Name != "tail" || last.Behind != nil || last.Background || len(files) == 0 || keepsLog.MatchString(code):
 	case slices.ContainsFunc(files, func(name string) bool { return !source.Within(name, logs) }):
 	case slices.ContainsFunc(slices.Concat(s.Env, s.Machine.Items), func(it source.Item) bool { return logSetting.MatchString(it.Name) }):
-	case slices.ContainsFunc(s.Mounts, func(m deploy.Mount) bool {
+	case slices.ContainsFunc(s.Mounts, func(m deployment.Mount) bool {
 		return source.Within(m.Target, "/var/log") || source.Within("/etc/rabbitmq/conf.d/10-defaults.conf", m.Target)
 	}):
 	default:

@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"cmp"
@@ -29,11 +29,11 @@ type lookup struct {
 
 // unreachable returns why the cluster's DNS does not lead from an address to a server; the zero Text if it may. absent
 // says that a resource which is not among the files can remove the reason.
-func (p pods) unreachable(l deploy.Link) (why result.Text, absent bool) {
+func (p pods) unreachable(l deployment.Link) (why result.Text, absent bool) {
 	services, labels := p.around("Service"), strings.Split(l.Host, ".")
 	if i := slices.IndexFunc(labels, source.Unset); i > 1 { // the namespace is not known
 		labels = labels[:i]
-	} else if i >= 0 || deploy.Loopback(l.Host) || net.ParseIP(l.Host) != nil {
+	} else if i >= 0 || deployment.Loopback(l.Host) || net.ParseIP(l.Host) != nil {
 		return why, false
 	}
 	if p.resolvesItself() {
@@ -81,7 +81,7 @@ func (q lookup) ofPod() bool { return len(q.labels) > 3 && q.labels[3] == "svc" 
 
 // hasRole says that some pods run a server of a role.
 func (q lookup) hasRole(role string) bool {
-	return slices.ContainsFunc(q.r.Out.Pods, func(o deploy.Pods) bool { return o.Machine.Role == role })
+	return slices.ContainsFunc(q.r.Out.Pods, func(o deployment.Pods) bool { return o.Machine.Role == role })
 }
 
 // namesMissingSet says that the host is a pod behind the workload's own Service, of a StatefulSet that no file has.
@@ -93,7 +93,7 @@ func (q lookup) namesMissingSet() bool {
 
 // namesHostname says that the host begins with the hostname: of a pod.
 func (q lookup) namesHostname() bool {
-	return slices.ContainsFunc(q.r.Out.Pods, func(o deploy.Pods) bool {
+	return slices.ContainsFunc(q.r.Out.Pods, func(o deployment.Pods) bool {
 		return o.Container.Hostname == q.labels[0] && (len(q.labels) > 1 || o.Machine == q.Machine)
 	})
 }
@@ -106,12 +106,12 @@ func (q lookup) toName(named []*source.Tree) (why result.Text, absent bool) {
 		return i18n.Textf("no pod is called %s", source.Short(name)), true
 	case !clusterHost.MatchString(q.host) || (service.Str("spec", "clusterIP") != "None" && q.namesHostname()):
 	case q.ofPod():
-		if q.sure && slices.ContainsFunc(q.r.Out.Pods, func(o deploy.Pods) bool { return source.NameOf(o.Workload) == name }) {
+		if q.sure && slices.ContainsFunc(q.r.Out.Pods, func(o deployment.Pods) bool { return source.NameOf(o.Workload) == name }) {
 			why = i18n.Textf("no pod is called %s", source.Short(name))
 		}
 	case service != nil:
 		return q.toService(service, named)
-	case q.sure && (q.pod == nil || len(q.labels) == 1) && slices.ContainsFunc(q.r.Out.Machines, func(m *deploy.Machine) bool { return m.Role == q.role }):
+	case q.sure && (q.pod == nil || len(q.labels) == 1) && slices.ContainsFunc(q.r.Out.Machines, func(m *deployment.Machine) bool { return m.Role == q.role }):
 		return i18n.Textf("no Service is called %s", source.Short(name)), true
 	}
 	return why, false

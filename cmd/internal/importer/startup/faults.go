@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"cmp"
@@ -19,14 +19,14 @@ const sameAddress i18n.Msg = "%s has the same address, so Compose starts only on
 
 // broken notes why a server cannot start or join its cluster. The audit makes a finding of it, which is certain unless
 // something that was not read can change how the server starts.
-func (r *Runner) broken(m *deploy.Machine, it source.Item, why i18n.Msg, args ...any) {
+func (r *Runner) broken(m *deployment.Machine, it source.Item, why i18n.Msg, args ...any) {
 	r.addFault("broken", m, it, why, args)
 }
 
 // serverID matches the settings that the start scripts of images usually derive from the name of a pod.
 var serverID = source.AnyOf(`(broker|node)\.id myid dLegerSelfId`)
 
-func (r *Runner) addFault(kind string, m *deploy.Machine, it source.Item, why i18n.Msg, args []any) {
+func (r *Runner) addFault(kind string, m *deployment.Machine, it source.Item, why i18n.Msg, args []any) {
 	text, key := i18n.Textf(why, args...), cmp.Or(it.As, it.Name)
 	if m.UnreadImage && m.InKubernetes && serverID.MatchString(it.Name) {
 		r.Log.Assume(m.Model, it.At, key, "unless the image's script changes this: %s", text)
@@ -37,7 +37,7 @@ func (r *Runner) addFault(kind string, m *deploy.Machine, it source.Item, why i1
 		return
 	}
 	at := cmp.Or(it.At, m.At)
-	if slices.ContainsFunc(r.Out.Faults, func(f deploy.Fault) bool {
+	if slices.ContainsFunc(r.Out.Faults, func(f deployment.Fault) bool {
 		return f.At == at && f.Why == why && f.Of != m && f.Of.Installed && f.Of.Cluster == m.Cluster
 	}) {
 		return // one template configures all hosts
@@ -45,11 +45,11 @@ func (r *Runner) addFault(kind string, m *deploy.Machine, it source.Item, why i1
 	if source.Short(key) != "" {
 		text = i18n.Textf("%s: %s", source.Short(key), text)
 	}
-	r.Out.Faults = append(r.Out.Faults, deploy.Fault{Of: m, Why: why, Fact: deploy.Fact{Kind: kind, At: at, Text: text}})
+	r.Out.Faults = append(r.Out.Faults, deployment.Fault{Of: m, Why: why, Fact: deployment.Fact{Kind: kind, At: at, Text: text}})
 }
 
 // suspect is broken for a reason that something outside the files can remove, such as an image that was pulled long ago.
-func (r *Runner) suspect(m *deploy.Machine, it source.Item, why i18n.Msg, args ...any) {
+func (r *Runner) suspect(m *deployment.Machine, it source.Item, why i18n.Msg, args ...any) {
 	r.addFault(probablyBroken, m, it, why, args)
 }
 
@@ -57,7 +57,7 @@ const probablyBroken = "probably-broken"
 
 // dependsOnUnread says that something which was not read can remove the fault. Nothing in a container can if the
 // container is never created. A resource of an operator, a chart or a service is whole.
-func dependsOnUnread(f deploy.Fault) bool {
+func dependsOnUnread(f deployment.Fault) bool {
 	if f.Of.Contained && (f.Why == notCreated || f.Why == sameContainerName || f.Why == sameAddress) {
 		return false
 	}
@@ -66,12 +66,12 @@ func dependsOnUnread(f deploy.Fault) bool {
 
 // FaultsOf returns the faults of a cluster, and those of servers that belong to none. What holds for several servers
 // is reported once.
-func (r *Runner) FaultsOf(model, cluster string) (out []deploy.Fact) {
+func (r *Runner) FaultsOf(model, cluster string) (out []deployment.Fact) {
 	for _, f := range r.Out.Faults {
-		elsewhere := f.Of.Cluster != cluster && slices.ContainsFunc(r.Out.Machines, func(m *deploy.Machine) bool {
+		elsewhere := f.Of.Cluster != cluster && slices.ContainsFunc(r.Out.Machines, func(m *deployment.Machine) bool {
 			return m.Model == model && m.Cluster == f.Of.Cluster
 		})
-		if f.Of.Model != model || elsewhere || slices.ContainsFunc(out, func(old deploy.Fact) bool { return old.Text == f.Text }) {
+		if f.Of.Model != model || elsewhere || slices.ContainsFunc(out, func(old deployment.Fact) bool { return old.Text == f.Text }) {
 			continue
 		}
 		if dependsOnUnread(f) {

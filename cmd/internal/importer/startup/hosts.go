@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"cmp"
@@ -20,9 +20,9 @@ func (r *Runner) checkMyID(in host.Installation) {
 	if in.Machine.Role != "zookeeper" || len(links) < 2 || dir == nil {
 		return
 	}
-	files := slices.DeleteFunc(in.Host.Written(), func(f deploy.Mount) bool { return path.Base(f.Target) != "myid" })
+	files := slices.DeleteFunc(in.Host.Written(), func(f deployment.Mount) bool { return path.Base(f.Target) != "myid" })
 	name := in.Host.Path(path.Join(strings.TrimSpace(dir.Value), "myid"))
-	i := slices.IndexFunc(files, func(f deploy.Mount) bool { // Debian's package links the two
+	i := slices.IndexFunc(files, func(f deployment.Mount) bool { // Debian's package links the two
 		return f.Target == name || (name == "/var/lib/zookeeper/myid" && strings.HasPrefix(f.Target, "/etc/zookeeper/conf"))
 	})
 	switch {
@@ -34,16 +34,16 @@ func (r *Runner) checkMyID(in host.Installation) {
 		in.Machine.Items = append(in.Machine.Items, source.Item{Name: "myid", Value: id, At: files[i].At})
 	case in.Host.Steps["ln -s"]:
 	case in.Lacks("myid") || (len(files) > 0 && path.IsAbs(name) && !source.Unset(name) &&
-		!slices.ContainsFunc(files, func(f deploy.Mount) bool { return f.Relative || source.Unset(source.Revealed(f.Target)) })):
+		!slices.ContainsFunc(files, func(f deployment.Mount) bool { return f.Relative || source.Unset(source.Revealed(f.Target)) })):
 		r.suspect(in.Machine, *dir, "nothing writes the file myid into this directory, so the server does not start; it is simulated as running")
 	}
 }
 
 // installedWhole says that the files write all of the configuration of a server on a host, and that all of it was read.
-func (r *Runner) installedWhole(m *deploy.Machine) bool {
+func (r *Runner) installedWhole(m *deployment.Machine) bool {
 	return m.Installed && !r.HasUnread(m.Model) && !slices.ContainsFunc(m.Items, func(it source.Item) bool { return source.Unset(it.Name) || it.Guessed }) &&
 		!slices.ContainsFunc(r.hosts.Installations, func(in host.Installation) bool {
-			return in.Machine.Name == m.Name && slices.ContainsFunc(in.Host.Written(), func(f deploy.Mount) bool {
+			return in.Machine.Name == m.Name && slices.ContainsFunc(in.Host.Written(), func(f deployment.Mount) bool {
 				return f.Written.Base != "" && source.ConfigName.MatchString(f.Target)
 			})
 		})
@@ -65,7 +65,7 @@ func (r *Runner) checkStorage(in host.Installation) {
 
 // checkConfluentIDs reports servers of an inventory that share an id. Brokers and controllers have one range of ids.
 func (r *Runner) checkConfluentIDs(machines work.ConfluentInventory) {
-	taken := map[string]*deploy.Machine{}
+	taken := map[string]*deployment.Machine{}
 	for _, m := range machines {
 		all := slices.Concat(m.Defaults, m.Items)
 		it := cmp.Or(all.Find("node.id"), all.Find("broker.id"), all.Find("myid"))

@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"path"
@@ -35,7 +35,7 @@ func (s serverCheck) checkSampleVoter() {
 	if code := s.r.images.ScriptsOf(s.Container) + shell.Joined(s.Built.Words) + shell.Joined(s.CommandLine()); strings.Contains(code, "1@") {
 		return // a command may replace the voter without naming the setting
 	}
-	if id := m.Items.Get("node.id"); source.Digits.MatchString(id) && id != "1" && deploy.Voters(all) == nil &&
+	if id := m.Items.Get("node.id"); source.Digits.MatchString(id) && id != "1" && deployment.Voters(all) == nil &&
 		m.Defaults.Has("process.roles") && strings.Contains(all.Get("process.roles"), "controller") {
 		s.r.suspect(m, source.Item{Name: "controller.quorum.voters", At: s.At},
 			"%s is a controller with the id %s and keeps the sample file's only voter, 1, so it does not start; it is simulated as running", m.Label(), id)

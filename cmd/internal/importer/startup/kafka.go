@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"cmp"
@@ -24,7 +24,7 @@ type kafkaCheck struct {
 }
 
 // lacksZooKeeperMode says that a server uses ZooKeeper, and that the files or --version give it Kafka 4.
-func (k kafkaCheck) lacksZooKeeperMode(m *deploy.Machine) (byFiles, byFlag bool) {
+func (k kafkaCheck) lacksZooKeeperMode(m *deployment.Machine) (byFiles, byFlag bool) {
 	if k.KRaft {
 		return false, false
 	}
@@ -34,12 +34,12 @@ func (k kafkaCheck) lacksZooKeeperMode(m *deploy.Machine) (byFiles, byFlag bool)
 }
 
 // mixesModes says that a broker uses ZooKeeper among servers that use KRaft.
-func (k kafkaCheck) mixesModes(m *deploy.Machine) bool {
+func (k kafkaCheck) mixesModes(m *deployment.Machine) bool {
 	return k.KRaft && m.Items.Get("zookeeper.connect") != "" && len(k.Controllers) > 0 && m.Items.Get("process.roles") == ""
 }
 
 // checkMode reports a server whose version or whose peers do not have its kind of coordination.
-func (k kafkaCheck) checkMode(m *deploy.Machine) {
+func (k kafkaCheck) checkMode(m *deployment.Machine) {
 	if it := m.Items.Find("process.roles"); it != nil && source.Unset(it.Value) {
 		k.r.Deviates(*it, "the roles cannot be determined from the files, so the server is assumed to be a broker")
 	}
@@ -58,7 +58,7 @@ func (k kafkaCheck) checkMode(m *deploy.Machine) {
 }
 
 // checkKRaftVersion reports a KRaft server that is older than KRaft.
-func (r *Runner) checkKRaftVersion(m *deploy.Machine) {
+func (r *Runner) checkKRaftVersion(m *deployment.Machine) {
 	number := cmp.Or(r.Options.Version, m.Version.Number)
 	if m.Model == "kafka" && m.Items.Get("process.roles") != "" && strings.Contains(number, ".") && models.CompareVersions(number, "2.8") < 0 {
 		r.broken(m, *m.Items.Find("process.roles"), "Kafka %s has no KRaft mode and does not start without ZooKeeper; a later version is simulated", number)
@@ -66,15 +66,15 @@ func (r *Runner) checkKRaftVersion(m *deploy.Machine) {
 }
 
 // checkVoters compares controller.quorum.voters with the servers that it names (KafkaConfig.validateValues).
-func (k kafkaCheck) checkVoters(m *deploy.Machine) {
+func (k kafkaCheck) checkVoters(m *deployment.Machine) {
 	if !k.KRaft || m.Wired() || k.mixesModes(m) {
 		return
 	}
 	machines := k.Servers
-	it := deploy.Voters(m.Items)
-	links := deploy.LinksOf(it)
-	k.r.checkLinks(m, links, slices.DeleteFunc(slices.Clone(machines), func(o *deploy.Machine) bool {
-		return !deploy.IsController(o) && o.Items.Has("process.roles")
+	it := deployment.Voters(m.Items)
+	links := deployment.LinksOf(it)
+	k.r.checkLinks(m, links, slices.DeleteFunc(slices.Clone(machines), func(o *deployment.Machine) bool {
+		return !deployment.IsController(o) && o.Items.Has("process.roles")
 	}))
 	if it != nil && m.Complete && !m.Items.Has("process.roles") {
 		k.r.Deviates(*it, "process.roles is not set, without which current images do not start a KRaft server; the voters are assumed to be brokers and controllers")
@@ -82,11 +82,11 @@ func (k kafkaCheck) checkVoters(m *deploy.Machine) {
 	if it == nil || it.Name != "controller.quorum.voters" || source.Unset(it.Value) {
 		return
 	}
-	id := deploy.BrokerID(m)
+	id := deployment.BrokerID(m)
 	k.checkOwnVote(m, it, links, id)
 	for i, l := range links {
 		if !source.PlaceholderHost.MatchString(l.Host) &&
-			slices.ContainsFunc(links[:i], func(o deploy.Link) bool { return o.Host == l.Host && o.Port == l.Port }) && !k.r.Log.WarnedAt(it.At) {
+			slices.ContainsFunc(links[:i], func(o deployment.Link) bool { return o.Host == l.Host && o.Port == l.Port }) && !k.r.Log.WarnedAt(it.At) {
 			k.r.suspect(m, *it, "several voters have the address %s; the quorum is simulated with distinct ones", source.Short(l.Host+":"+l.Port))
 		}
 		k.checkVoterPort(m, it, links, id, l)
@@ -95,22 +95,24 @@ func (k kafkaCheck) checkVoters(m *deploy.Machine) {
 }
 
 // checkOwnVote reports a server whose role and whose place among the voters disagree.
-func (k kafkaCheck) checkOwnVote(m *deploy.Machine, it *source.Item, links []deploy.Link, id string) {
-	switch listed := slices.ContainsFunc(links, func(l deploy.Link) bool { return l.ID == id }); {
+func (k kafkaCheck) checkOwnVote(m *deployment.Machine, it *source.Item, links []deployment.Link, id string) {
+	switch listed := slices.ContainsFunc(links, func(l deployment.Link) bool { return l.ID == id }); {
 	case !source.Digits.MatchString(id) || m.Items.Get("process.roles") == "" || source.Unset(m.Items.Get("process.roles")):
-	case deploy.IsController(m) && !listed:
+	case deployment.IsController(m) && !listed:
 		k.r.broken(m, *it, "%s is a controller, and its id %s is not among the voters, so it does not start; it is simulated as running", m.Label(), id)
-	case !deploy.IsController(m) && listed:
+	case !deployment.IsController(m) && listed:
 		k.r.broken(m, *it, "%s is not a controller, and its id %s is among the voters, so it does not start; it is simulated as running", m.Label(), id)
 	}
 }
 
 // checkVoterPort reports a controller whose own entry has another port than its listener.
-func (k kafkaCheck) checkVoterPort(m *deploy.Machine, it *source.Item, links []deploy.Link, id string, l deploy.Link) {
-	if l.ID == id && deploy.IsController(m) && (m.Loose || (m.Network != nil && (deploy.Loopback(l.Host) || deploy.AnswersTo(m.Hosts, l.Host)))) &&
-		source.Digits.MatchString(l.Port) && (len(links) > 1 || deploy.IsBroker(m)) {
+func (k kafkaCheck) checkVoterPort(m *deployment.Machine, it *source.Item, links []deployment.Link, id string, l deployment.Link) {
+	if l.ID == id && deployment.IsController(m) && (m.Loose || (m.Network != nil && (deployment.Loopback(l.Host) || deployment.AnswersTo(m.Hosts, l.Host)))) &&
+		source.Digits.MatchString(l.Port) && (len(links) > 1 || deployment.IsBroker(m)) {
 		name, _, _ := strings.Cut(strings.ToUpper(m.Items.Get("controller.listener.names")), ",")
-		if slices.ContainsFunc(m.Binds(), func(b deploy.Link) bool { return b.ID == name && source.Digits.MatchString(b.Port) && b.Port != l.Port }) &&
+		if slices.ContainsFunc(m.Binds(), func(b deployment.Link) bool {
+			return b.ID == name && source.Digits.MatchString(b.Port) && b.Port != l.Port
+		}) &&
 			(m.Loose || slices.Contains(m.Listens(), l.Port)) {
 			k.r.broken(m, *it, "port %s is not that of the controllers' listener of %s; the quorum is simulated as if it were", l.Port, m.Label())
 		}
@@ -118,11 +120,11 @@ func (k kafkaCheck) checkVoterPort(m *deploy.Machine, it *source.Item, links []d
 }
 
 // checkVoterID reports a voter whose address leads to a server with another id.
-func (k kafkaCheck) checkVoterID(m *deploy.Machine, machines []*deploy.Machine, it *source.Item, l deploy.Link) {
-	if target, direct := m.Reached(l, machines); direct && target != nil && !deploy.Loopback(l.Host) && source.Digits.MatchString(l.ID) &&
-		source.Digits.MatchString(deploy.BrokerID(target)) && deploy.BrokerID(target) != l.ID {
+func (k kafkaCheck) checkVoterID(m *deployment.Machine, machines []*deployment.Machine, it *source.Item, l deployment.Link) {
+	if target, direct := m.Reached(l, machines); direct && target != nil && !deployment.Loopback(l.Host) && source.Digits.MatchString(l.ID) &&
+		source.Digits.MatchString(deployment.BrokerID(target)) && deployment.BrokerID(target) != l.ID {
 		k.r.broken(m, *it,
-			"the voter %s is addressed as %s, which has the id %s; the quorum is simulated as if they matched", l.ID, source.Short(l.Host), deploy.BrokerID(target))
+			"the voter %s is addressed as %s, which has the id %s; the quorum is simulated as if they matched", l.ID, source.Short(l.Host), deployment.BrokerID(target))
 	}
 }
 
@@ -130,7 +132,7 @@ func (k kafkaCheck) checkVoterID(m *deploy.Machine, machines []*deploy.Machine, 
 func (k kafkaCheck) checkCoordinators() {
 	machines := k.Servers
 	ids := func(it *source.Item) (out []string) {
-		for _, l := range deploy.LinksOf(it) {
+		for _, l := range deployment.LinksOf(it) {
 			out = append(out, l.ID)
 		}
 		slices.Sort(out)
@@ -157,12 +159,12 @@ func (k kafkaCheck) checkClusterIDs() {
 		return
 	}
 	machines := k.Servers
-	var first *deploy.Machine
+	var first *deployment.Machine
 	for _, m := range machines {
 		switch id := m.ClusterID; {
 		case id.At.IsZero() || source.Unset(id.Value):
-		case id.Value == "" && slices.ContainsFunc(machines, func(o *deploy.Machine) bool { return source.Unset(o.ClusterID.Value) }): // it may pass its id on
-		case id.Value == "" && len(deploy.EachServer(machines)) > 1:
+		case id.Value == "" && slices.ContainsFunc(machines, func(o *deployment.Machine) bool { return source.Unset(o.ClusterID.Value) }): // it may pass its id on
+		case id.Value == "" && len(deployment.EachServer(machines)) > 1:
 			k.r.broken(m, id, "each server generates its own cluster id, so they reject each other; they are simulated as one cluster")
 		case first == nil:
 			first = m
@@ -173,12 +175,12 @@ func (k kafkaCheck) checkClusterIDs() {
 }
 
 // checkConnect compares zookeeper.connect with the ZooKeeper servers in the files.
-func (k kafkaCheck) checkConnect(m *deploy.Machine) {
+func (k kafkaCheck) checkConnect(m *deployment.Machine) {
 	if byFiles, byFlag := k.lacksZooKeeperMode(m); k.KRaft || m.Wired() || byFiles || byFlag {
 		return
 	}
 	connect := m.Items.Find("zookeeper.connect")
-	links := deploy.LinksOf(connect)
+	links := deployment.LinksOf(connect)
 	k.r.checkLinks(m, links, k.Keepers)
 	if strings.Contains(m.Chroot(), ",") {
 		k.r.Deviates(*connect, "all after the first slash is the chroot path, so the broker does not use the servers that follow it; it is simulated as if it did")
@@ -189,8 +191,8 @@ func (k kafkaCheck) checkConnect(m *deploy.Machine) {
 		return
 	}
 	sharedName := 0 // a name that several containers answer to
-	for _, keeper := range deploy.EachServer(k.Keepers) {
-		if deploy.AnswersTo(keeper.Hosts, links[0].Host) {
+	for _, keeper := range deployment.EachServer(k.Keepers) {
+		if deployment.AnswersTo(keeper.Hosts, links[0].Host) {
 			sharedName++
 		}
 	}
@@ -222,7 +224,7 @@ func (k kafkaCheck) checkEnsemble() {
 			}
 		}
 		if m.Complete && m.Network != nil && len(links) > 1 && !m.Items.Has("myid") &&
-			!slices.ContainsFunc(links, func(l deploy.Link) bool { return l.Item.As == "" }) {
+			!slices.ContainsFunc(links, func(l deployment.Link) bool { return l.Item.As == "" }) {
 			k.r.suspect(m, links[0].Item, "%s has a server list and no id, so it does not join the ensemble; it is simulated as a member", m.Label())
 		}
 		if id := m.Items.Find("myid"); id != nil && (len(links) > 1 || m.Items.Has("server.")) && source.Digits.MatchString(id.Value) {
@@ -235,7 +237,7 @@ func (k kafkaCheck) checkEnsemble() {
 }
 
 // checkKeeperSettings names the settings of a ZooKeeper server that matter and are not simulated.
-func (k kafkaCheck) checkKeeperSettings(m *deploy.Machine) {
+func (k kafkaCheck) checkKeeperSettings(m *deployment.Machine) {
 	for _, it := range m.Items {
 		if limit, _ := strconv.Atoi(strings.TrimSpace(it.Value)); (it.Name == "forceSync" && strings.TrimSpace(it.Value) == "no") ||
 			(it.Name == "maxSessionTimeout" && limit > 0 && limit < usualSession) || (it.Name == "minSessionTimeout" && limit > usualSession) {
@@ -246,7 +248,7 @@ func (k kafkaCheck) checkKeeperSettings(m *deploy.Machine) {
 
 // checkListeners warns of brokers that the others cannot reach at the address that they advertise.
 func (k kafkaCheck) checkListeners() {
-	taken := map[string]*deploy.Machine{}
+	taken := map[string]*deployment.Machine{}
 	for _, m := range k.Brokers {
 		l, ok := m.InterBroker()
 		other := taken[l.Host+":"+l.Port]
@@ -256,7 +258,7 @@ func (k kafkaCheck) checkListeners() {
 		case k.missesItself(m, l, ok):
 			k.r.broken(m, l.Item,
 				"the controller connects to its own broker at this address, and nothing listens on port %s in the container; it is simulated as reachable", l.Port)
-		case !ok, len(k.Brokers) == 1 && (deploy.Loopback(l.Host) || strings.Contains(l.Host, ".")):
+		case !ok, len(k.Brokers) == 1 && (deployment.Loopback(l.Host) || strings.Contains(l.Host, ".")):
 		default:
 			k.checkPeerAddress(m, l, other)
 		}
@@ -267,24 +269,24 @@ func (k kafkaCheck) checkListeners() {
 }
 
 // advertisesOnlyLocalhost says that the only broker is a pod that no other pod can find.
-func (k kafkaCheck) advertisesOnlyLocalhost(m *deploy.Machine, l deploy.Link, ok bool) bool {
-	return len(k.Brokers) == 1 && m.InKubernetes && ok && deploy.Loopback(l.Host) && l.Item.Name == "advertised.listeners" &&
-		!slices.ContainsFunc(deploy.ListenersOf(l.Item.Value), func(o deploy.Listener) bool { return !deploy.Loopback(o.Host) || o.Host == "" })
+func (k kafkaCheck) advertisesOnlyLocalhost(m *deployment.Machine, l deployment.Link, ok bool) bool {
+	return len(k.Brokers) == 1 && m.InKubernetes && ok && deployment.Loopback(l.Host) && l.Item.Name == "advertised.listeners" &&
+		!slices.ContainsFunc(deployment.ListenersOf(l.Item.Value), func(o deployment.Listener) bool { return !deployment.Loopback(o.Host) || o.Host == "" })
 }
 
 // missesItself says that the controller in the only broker does not reach that broker.
-func (k kafkaCheck) missesItself(m *deploy.Machine, l deploy.Link, ok bool) bool {
-	return len(k.Brokers) == 1 && !k.KRaft && ok && m.Isolated() && deploy.Loopback(l.Host) &&
+func (k kafkaCheck) missesItself(m *deployment.Machine, l deployment.Link, ok bool) bool {
+	return len(k.Brokers) == 1 && !k.KRaft && ok && m.Isolated() && deployment.Loopback(l.Host) &&
 		source.Digits.MatchString(l.Port) && len(m.Listens()) > 0 && !slices.Contains(m.Listens(), l.Port)
 }
 
 // checkPeerAddress checks the address l at which the others look for a broker. other has advertised it before.
-func (k kafkaCheck) checkPeerAddress(m *deploy.Machine, l deploy.Link, other *deploy.Machine) {
+func (k kafkaCheck) checkPeerAddress(m *deployment.Machine, l deployment.Link, other *deployment.Machine) {
 	switch {
-	case deploy.Loopback(l.Host) && (m.Isolated() || m.InKubernetes):
+	case deployment.Loopback(l.Host) && (m.Isolated() || m.InKubernetes):
 		k.r.broken(m, l.Item,
 			"the listener between the brokers advertises localhost, which is each container itself, so replicas cannot fetch; the cluster is simulated as if they could")
-	case deploy.Localhost(l.Host) && slices.ContainsFunc(k.Brokers, func(o *deploy.Machine) bool { return k.r.apart(m, o) }):
+	case deployment.Localhost(l.Host) && slices.ContainsFunc(k.Brokers, func(o *deployment.Machine) bool { return k.r.apart(m, o) }):
 		k.r.broken(m, l.Item,
 			"the listener between the brokers advertises localhost, so replicas on other hosts cannot fetch; the cluster is simulated as if they could")
 	case other == m && m.Network != nil && m.Count > 1, other != nil && other.At == m.At && m.InKubernetes:
@@ -293,8 +295,8 @@ func (k kafkaCheck) checkPeerAddress(m *deploy.Machine, l deploy.Link, other *de
 		k.r.broken(m, l.Item, "%s advertises the same address as %s, so the others reach only one of them; both are simulated as reachable", m.Label(), other.Label())
 	case m.NamesAnother(l, k.Brokers):
 		k.r.broken(m, l.Item, "%s advertises the name of another broker, so the others do not reach it; it is simulated as reachable", m.Label())
-	case !deploy.Loopback(l.Host):
-		k.r.checkLinks(m, []deploy.Link{l}, k.Brokers)
+	case !deployment.Loopback(l.Host):
+		k.r.checkLinks(m, []deployment.Link{l}, k.Brokers)
 	}
 }
 
@@ -304,7 +306,7 @@ func (k kafkaCheck) checkCommonListener() {
 		it := cmp.Or(m.Items.Find("inter.broker.listener.name"), m.Items.Find("security.inter.broker.protocol"),
 			&source.Item{Name: "inter.broker.listener.name", Value: "PLAINTEXT", At: m.At})
 		name := strings.ToUpper(strings.TrimSpace(it.Value))
-		i := slices.IndexFunc(k.Brokers, func(o *deploy.Machine) bool { return len(o.Endpoints()) > 0 && !hasListener(o.Endpoints(), name) })
+		i := slices.IndexFunc(k.Brokers, func(o *deployment.Machine) bool { return len(o.Endpoints()) > 0 && !hasListener(o.Endpoints(), name) })
 		if i >= 0 && hasListener(m.Endpoints(), name) {
 			k.r.broken(m, *it, "%s connects to other brokers on the listener %s, which %s lacks, so they cannot replicate; they are simulated as if they could",
 				m.Label(), source.Short(name), k.Brokers[i].Label())
@@ -317,7 +319,7 @@ func (k kafkaCheck) checkCommonListener() {
 func (k kafkaCheck) checkBrokerIDs() {
 	var ids []string
 	for _, m := range k.Described {
-		id := deploy.BrokerID(m)
+		id := deployment.BrokerID(m)
 		if source.Digits.MatchString(id) && slices.Contains(ids, id) && (m.Deployed() || (m.Loose && !m.Counted)) && k.r.Options.Nodes == 0 {
 			it := cmp.Or(m.Items.Find("node.id"), m.Items.Find("broker.id"))
 			k.r.broken(m, *it, "several brokers have the id %s, so only one of them can register; they are simulated with distinct ids", id)

@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"cmp"
@@ -24,23 +24,23 @@ const sharedListener i18n.Msg = "all replicas advertise the same address on the 
 
 // checkClientListeners checks the listeners other than those between the servers.
 func (k kafkaCheck) checkClientListeners() {
-	taken := map[string]*deploy.Machine{}
+	taken := map[string]*deployment.Machine{}
 	for _, m := range k.Brokers {
 		it := cmp.Or(m.Items.Find("advertised.listeners"), m.Items.Find("listeners"))
-		own := map[string]*deploy.Machine{}
+		own := map[string]*deployment.Machine{}
 		endpoints := m.Endpoints()
 		if m.Wired() { // only what the values advertise is known
-			endpoints = deploy.ListenersOf(m.Items.Get("advertised.listeners"))
+			endpoints = deployment.ListenersOf(m.Items.Get("advertised.listeners"))
 		}
 		for _, l := range endpoints {
 			if it == nil || slices.Contains(m.ControllerListeners(), l.Name) || (len(k.Brokers) > 1 && l.Name == m.InterBrokerName() && !m.Wired()) {
 				continue
 			}
-			if i := slices.IndexFunc(k.Brokers, func(o *deploy.Machine) bool { return len(o.Endpoints()) > 0 && !hasListener(o.Endpoints(), l.Name) }); i >= 0 {
+			if i := slices.IndexFunc(k.Brokers, func(o *deployment.Machine) bool { return len(o.Endpoints()) > 0 && !hasListener(o.Endpoints(), l.Name) }); i >= 0 {
 				k.r.Deviates(*it, "%s lacks the listener %s, so clients of that listener do not reach the partitions that it leads; it is simulated as reachable",
 					k.Brokers[i].Label(), source.Short(l.Name))
 			}
-			if it.Name != "advertised.listeners" || source.Unset(l.Host) || !deploy.DottedName.MatchString(l.Host) ||
+			if it.Name != "advertised.listeners" || source.Unset(l.Host) || !deployment.DottedName.MatchString(l.Host) ||
 				source.PlaceholderHost.MatchString(l.Host) || strings.Contains(l.Host, "placeholder") || !source.Digits.MatchString(l.Port) {
 				continue
 			}
@@ -52,7 +52,7 @@ func (k kafkaCheck) checkClientListeners() {
 }
 
 // checkClientAddress checks the address that a broker advertises on one of its endpoints.
-func (k kafkaCheck) checkClientAddress(taken map[string]*deploy.Machine, m *deploy.Machine, it *source.Item, endpoints []deploy.Listener, l deploy.Listener) {
+func (k kafkaCheck) checkClientAddress(taken map[string]*deployment.Machine, m *deployment.Machine, it *source.Item, endpoints []deployment.Listener, l deployment.Listener) {
 	switch other := taken[l.Host+":"+l.Port]; {
 	case other != nil && m.Wired() && len(endpoints) == 1 && l.Name == m.InterBrokerName(): // the brokers use it too
 		k.r.suspect(m, *it, sharedAddress, m.Label())
@@ -67,10 +67,10 @@ func (k kafkaCheck) checkClientAddress(taken map[string]*deploy.Machine, m *depl
 }
 
 // checkForwarding warns of an address that a Compose service advertises and that does not lead to its listener.
-func (k kafkaCheck) checkForwarding(m *deploy.Machine, l deploy.Listener, it source.Item) {
+func (k kafkaCheck) checkForwarding(m *deployment.Machine, l deployment.Listener, it source.Item) {
 	port, to := m.BoundPort(l.Name), m.Network.Published[l.Port]
 	ofHost := namesDockerHost(m, l)
-	used := to != "" || m.Network.Publishes(port) || (!m.Network.OtherPorts && slices.ContainsFunc(k.Brokers, func(o *deploy.Machine) bool {
+	used := to != "" || m.Network.Publishes(port) || (!m.Network.OtherPorts && slices.ContainsFunc(k.Brokers, func(o *deployment.Machine) bool {
 		return o.Network != nil && o.Network.Publishes(o.BoundPort(l.Name))
 	}))
 	switch {
@@ -80,15 +80,15 @@ func (k kafkaCheck) checkForwarding(m *deploy.Machine, l deploy.Listener, it sou
 			"the listener %s advertises port %s, which the host does not forward to it, so clients outside the containers do not reach it; "+
 				"it is simulated as reachable", source.Short(l.Name), l.Port)
 	case ofHost || l.Name == m.InterBrokerName(): // see checkListeners
-	case m.NamesAnother(deploy.Link{Host: l.Host}, k.Brokers), deploy.AnswersTo(m.Hosts, l.Host) && l.Port != port,
-		deploy.HostLabel.MatchString(l.Host) && !m.Network.Project.Resolves(l.Host) && !m.Network.Project.Open && !m.Network.OtherPorts:
+	case m.NamesAnother(deployment.Link{Host: l.Host}, k.Brokers), deployment.AnswersTo(m.Hosts, l.Host) && l.Port != port,
+		deployment.HostLabel.MatchString(l.Host) && !m.Network.Project.Resolves(l.Host) && !m.Network.Project.Open && !m.Network.OtherPorts:
 		k.r.Deviates(it, "the address that the listener %s advertises does not lead to it, so its clients do not reach the broker; it is simulated as reachable",
 			source.Short(l.Name))
 	}
 }
 
 // namesDockerHost says that a listener has an address of the container's host.
-func namesDockerHost(m *deploy.Machine, l deploy.Listener) bool {
+func namesDockerHost(m *deployment.Machine, l deployment.Listener) bool {
 	return l.Host == "localhost" || l.Host == "host.docker.internal" || (net.ParseIP(l.Host) != nil && !slices.Contains(m.Hosts, l.Host))
 }
 
@@ -96,7 +96,7 @@ func namesDockerHost(m *deploy.Machine, l deploy.Listener) bool {
 var aclAuthorizer = lazyregexp.New(`\.(Standard|(Simple)?Acl)Authorizer$`)
 
 // checkAuthorizer warns of an authorizer that denies the requests between the servers, unless an ACL allows them.
-func (k kafkaCheck) checkAuthorizer(m *deploy.Machine) {
+func (k kafkaCheck) checkAuthorizer(m *deployment.Machine) {
 	const name = "authorizer.class.name"
 	users, everyone := m.Items.Get("super.users"), m.Items.Get("allow.everyone.if.no.acl.found")
 	if !aclAuthorizer.MatchString(m.Items.Get(name)) || strings.EqualFold(source.Unquoted(everyone), "true") ||
@@ -105,7 +105,7 @@ func (k kafkaCheck) checkAuthorizer(m *deploy.Machine) {
 	}
 	protocols := "," + strings.ToUpper(strings.Join(strings.Fields(m.Items.Get("listener.security.protocol.map")), ""))
 	names := m.ControllerListeners()
-	if deploy.IsBroker(m) && (len(k.Brokers) > 1 || len(names) == 0) {
+	if deployment.IsBroker(m) && (len(k.Brokers) > 1 || len(names) == 0) {
 		names = append(names, m.InterBrokerName())
 	}
 	anonymous := !m.Items.Has("principal.builder.class") && slices.ContainsFunc(names, func(name string) bool {
@@ -129,7 +129,7 @@ func (s serverCheck) checkCredentials() {
 		})
 	}
 	it := cmp.Or(s.Machine.Items.Find("listener.security.protocol.map"), &source.Item{})
-	listeners := deploy.ListenersOf(cmp.Or(s.Machine.Items.Get("listeners"), s.Machine.Items.Get("advertised.listeners")))
+	listeners := deployment.ListenersOf(cmp.Or(s.Machine.Items.Get("listeners"), s.Machine.Items.Get("advertised.listeners")))
 	for entry := range strings.SplitSeq(strings.ToUpper(it.Value), ",") {
 		switch name, protocol, _ := strings.Cut(strings.TrimSpace(entry), ":"); {
 		case !hasListener(listeners, name):

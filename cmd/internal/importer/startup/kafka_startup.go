@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"cmp"
@@ -18,15 +18,15 @@ import (
 
 // startup is the configuration of one server while it is validated.
 type startup struct {
-	*deploy.Machine
+	*deployment.Machine
 	version           string // "" if it is assumed
-	bound, advertised []deploy.Listener
+	bound, advertised []deployment.Listener
 	controllerNames   []string
 	whole             bool // the image adds no listeners or ids that are not known, so a missing setting is missing
 }
 
 // checkStartup reports the settings with which a server does not start.
-func (k kafkaCheck) checkStartup(m *deploy.Machine) {
+func (k kafkaCheck) checkStartup(m *deployment.Machine) {
 	kraft := k.KRaft
 	report := func(it source.Item, why result.Text) (found bool) {
 		if !why.IsZero() {
@@ -34,8 +34,8 @@ func (k kafkaCheck) checkStartup(m *deploy.Machine) {
 		}
 		return !why.IsZero()
 	}
-	s := startup{Machine: m, version: k.Version, bound: deploy.ListenersOf(m.Items.Get("listeners")),
-		advertised:      deploy.ListenersOf(m.Items.Get("advertised.listeners")),
+	s := startup{Machine: m, version: k.Version, bound: deployment.ListenersOf(m.Items.Get("listeners")),
+		advertised:      deployment.ListenersOf(m.Items.Get("advertised.listeners")),
 		controllerNames: m.ControllerListeners(),
 		whole: (m.Complete || (m.Loose && !m.Counted) || k.r.installedWhole(m)) &&
 			!slices.ContainsFunc(m.Items, func(it source.Item) bool { return it.From != "" })}
@@ -50,7 +50,7 @@ func (k kafkaCheck) checkStartup(m *deploy.Machine) {
 		report(id, i18n.T("before 3.7, Kafka formats its storage only with a cluster id that is a UUID in Base64"))
 	}
 	for _, name := range []string{"listeners", "advertised.listeners", "listener.security.protocol.map", "controller.listener.names", "process.roles"} {
-		if value := m.Items.Get(name); source.Unset(deploy.ListenerAddress.ReplaceAllString(value, "")) || m.Wired() {
+		if value := m.Items.Get(name); source.Unset(deployment.ListenerAddress.ReplaceAllString(value, "")) || m.Wired() {
 			return
 		}
 	}
@@ -68,15 +68,15 @@ func hasMalformedID(kraft bool, s startup, id source.Item) bool {
 
 // checkFragment names a setting of KRaft that a file with listeners lacks. That proves no fault, because a script or
 // --override may add it.
-func (k kafkaCheck) checkFragment(m *deploy.Machine) {
-	it := cmp.Or(m.Items.Find("process.roles"), deploy.Voters(m.Items))
+func (k kafkaCheck) checkFragment(m *deployment.Machine) {
+	it := cmp.Or(m.Items.Find("process.roles"), deployment.Voters(m.Items))
 	if it == nil || !m.Loose || (!m.Items.Has("listeners") && !m.Items.Has("advertised.listeners")) ||
 		(m.Items.Has("zookeeper.connect") && it.Name != "process.roles") {
 		return
 	}
 	needed := [][]string{{"process.roles"}, {"node.id", "broker.id"}, {"controller.listener.names"},
 		{"controller.quorum.voters", "controller.quorum.bootstrap.servers"}}
-	if deploy.IsController(m) {
+	if deployment.IsController(m) {
 		needed = append(needed, []string{"listeners"})
 	}
 	if i := slices.IndexFunc(needed, func(names []string) bool { return !slices.ContainsFunc(names, m.Items.Has) }); i >= 0 {
@@ -114,9 +114,9 @@ func (s *startup) before(version string) bool {
 func (s *startup) idError(kraft bool) (source.Item, result.Text) {
 	node, broker := s.Items.Get("node.id"), s.Items.Get("broker.id")
 	id := cmp.Or(s.Items.Find("node.id"), s.Items.Find("broker.id"))
-	number, err := strconv.Atoi(deploy.BrokerID(s.Machine))
+	number, err := strconv.Atoi(deployment.BrokerID(s.Machine))
 	switch {
-	case deploy.BrokerID(s.Machine) == "" || source.Unset(node+broker):
+	case deployment.BrokerID(s.Machine) == "" || source.Unset(node+broker):
 	case err != nil:
 		return *id, i18n.T("the id is not a number")
 	case kraft && source.Digits.MatchString(node) && source.Digits.MatchString(strings.TrimPrefix(broker, "-")) &&
@@ -185,7 +185,7 @@ func (s *startup) saslError() (source.Item, result.Text) {
 	sasl := strings.Contains(protocols, ","+name+":SASL_") || (protocols == "," && strings.HasPrefix(name, "SASL_"))
 	enabled := cmp.Or(s.Items.Find("listener.name."+strings.ToLower(name)+".sasl.enabled.mechanisms"), s.Items.Find("sasl.enabled.mechanisms"))
 	used := cmp.Or(s.Items.Get("sasl.mechanism.inter.broker.protocol"), "GSSAPI")
-	if s.whole && sasl && deploy.IsBroker(s.Machine) && enabled != nil && !source.Unset(enabled.Value+used) && !strings.Contains(enabled.Value, used) {
+	if s.whole && sasl && deployment.IsBroker(s.Machine) && enabled != nil && !source.Unset(enabled.Value+used) && !strings.Contains(enabled.Value, used) {
 		return *enabled, i18n.T("the list lacks the value of sasl.mechanism.inter.broker.protocol, whose default is GSSAPI")
 	}
 	return source.Item{}, result.Text{}
@@ -199,9 +199,9 @@ func (s *startup) listenerError() (source.Item, result.Text) {
 		if i >= len(s.bound) { // without listeners, the images of Apache and Confluent bind the advertised ports
 			it, earlier, binds = s.setting("advertised.listeners"), s.advertised[:i-len(s.bound)], s.FormatsItself && !s.Items.Has("listeners")
 		}
-		ofBroker := deploy.IsBroker(s.Machine) && !slices.Contains(s.controllerNames, l.Name)
+		ofBroker := deployment.IsBroker(s.Machine) && !slices.Contains(s.controllerNames, l.Name)
 		switch {
-		case !deploy.HostLabel.MatchString(l.Name):
+		case !deployment.HostLabel.MatchString(l.Name):
 		case known && l.Port == "" && !strings.ContainsAny(l.Host, " _{[<$`%@"):
 			return it, i18n.T("a listener has no port")
 		case (known || mapped != "") && !slices.ContainsFunc(protocols, func(p string) bool { return strings.HasPrefix(p+":", l.Name+":") }):
@@ -230,19 +230,19 @@ func (s *startup) mappedProtocols() ([]string, string) {
 }
 
 // repeats says that a listener has the name of an earlier one or, if they are bound, its port.
-func repeats(l deploy.Listener, earlier []deploy.Listener, binds bool) bool {
-	return slices.ContainsFunc(earlier, func(o deploy.Listener) bool {
+func repeats(l deployment.Listener, earlier []deployment.Listener, binds bool) bool {
+	return slices.ContainsFunc(earlier, func(o deployment.Listener) bool {
 		return o.Name == l.Name || (binds && o.Port == l.Port && source.Digits.MatchString(l.Port) && l.Port != "0" && !strings.Contains(o.Host+l.Host, "["))
 	})
 }
 
 // isUnbound says that the listener at index i of the bound and the advertised ones is only advertised.
-func (s *startup) isUnbound(i int, l deploy.Listener, ofBroker bool) bool {
+func (s *startup) isUnbound(i int, l deployment.Listener, ofBroker bool) bool {
 	return i >= len(s.bound) && len(s.bound) > 0 && !hasListener(s.bound, l.Name) && (ofBroker || s.before("3.9"))
 }
 
 // advertisesWildcard says that the listener at index i of the bound and the advertised ones is advertised as 0.0.0.0.
-func (s *startup) advertisesWildcard(i int, l deploy.Listener, ofBroker bool) bool {
+func (s *startup) advertisesWildcard(i int, l deployment.Listener, ofBroker bool) bool {
 	return l.Host == "0.0.0.0" &&
 		(i >= len(s.bound) || (ofBroker && s.whole && !s.Items.Has("advertised.listeners") && !s.Items.Has("advertised.host.name")))
 }
@@ -254,10 +254,10 @@ func (s *startup) known() bool { return s.Complete || (s.Loose && !s.Counted) }
 func (s *startup) interBrokerError() (source.Item, result.Text) {
 	name, known := s.InterBrokerName(), s.known()
 	switch {
-	case !deploy.HostLabel.MatchString(name):
+	case !deployment.HostLabel.MatchString(name):
 	case s.Items.Get("inter.broker.listener.name") != "" && s.Items.Get("security.inter.broker.protocol") != "":
 		return s.setting("security.inter.broker.protocol"), i18n.T("inter.broker.listener.name is set too")
-	case !deploy.IsBroker(s.Machine):
+	case !deployment.IsBroker(s.Machine):
 	case slices.Contains(s.controllerNames, name):
 		return s.setting("controller.listener.names"), i18n.Textf("the listener between the brokers, %s, is that of the controllers", name)
 	case (known || s.Items.Has("inter.broker.listener.name")) && len(s.advertised) > 0 && !hasListener(s.advertised, name):
@@ -268,12 +268,12 @@ func (s *startup) interBrokerError() (source.Item, result.Text) {
 	return source.Item{}, result.Text{}
 }
 
-func hasListener(list []deploy.Listener, names ...string) bool {
-	return slices.ContainsFunc(list, func(l deploy.Listener) bool { return slices.Contains(names, l.Name) })
+func hasListener(list []deployment.Listener, names ...string) bool {
+	return slices.ContainsFunc(list, func(l deployment.Listener) bool { return slices.Contains(names, l.Name) })
 }
 
 func (s *startup) controllerError() (source.Item, result.Text) {
-	kraft, controller := s.Items.Get("process.roles") != "", deploy.IsController(s.Machine)
+	kraft, controller := s.Items.Get("process.roles") != "", deployment.IsController(s.Machine)
 	names := s.Items.Get("controller.listener.names")
 	// A file without listeners may be a fragment; a container that was read completely is not.
 	required := s.isAllSet()
@@ -318,7 +318,7 @@ func (s *startup) controllerListenerError(controller bool, names string) (source
 		return s.setting("listeners"), i18n.T("a server without the controller role has the controllers' listener")
 	case controller && !hasListener(s.bound, s.controllerNames...):
 		return s.setting("listeners"), i18n.T("a controller lacks the listener that controller.listener.names names")
-	case !deploy.IsBroker(s.Machine) && slices.ContainsFunc(s.bound, func(l deploy.Listener) bool { return !slices.Contains(s.controllerNames, l.Name) }):
+	case !deployment.IsBroker(s.Machine) && slices.ContainsFunc(s.bound, func(l deployment.Listener) bool { return !slices.Contains(s.controllerNames, l.Name) }):
 		return s.setting("listeners"), i18n.T("a server without the broker role has a listener that is not in controller.listener.names")
 	default:
 		return s.advertisedControllerError()
@@ -332,7 +332,7 @@ func (s *startup) advertisedControllerError() (source.Item, result.Text) {
 	case !s.before("3.1") && s.before("3.9") && hasListener(s.advertised, s.controllerNames...):
 		return s.setting("advertised.listeners"), i18n.T("before Kafka 3.9, the controllers' listener must not be advertised")
 	case s.version == "3.9.0" && !hasListener(s.advertised, s.controllerNames...) && // KAFKA-18281
-		slices.ContainsFunc(s.bound, func(l deploy.Listener) bool { return l.Name == s.controllerNames[0] && l.Host == "0.0.0.0" }):
+		slices.ContainsFunc(s.bound, func(l deployment.Listener) bool { return l.Name == s.controllerNames[0] && l.Host == "0.0.0.0" }):
 		return s.setting("listeners"), i18n.T("Kafka 3.9.0 rejects 0.0.0.0 as the address of the controllers' listener")
 	}
 	return source.Item{}, result.Text{}

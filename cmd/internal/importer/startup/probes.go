@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"cmp"
@@ -44,7 +44,7 @@ func (p pods) checkProbes() {
 	for _, name := range []string{"startupProbe", "readinessProbe", "livenessProbe"} {
 		probe, it := containers[0].Peek(name), source.Item{Name: name, At: containers[0].PlaceOf(name)}
 		port := containerPort(p.Workload, probe.Str("tcpSocket", "port")+probe.Str("httpGet", "port"))
-		ofBroker := slices.ContainsFunc(deploy.ListenersOf(m.Items.Get("listeners")), func(l deploy.Listener) bool {
+		ofBroker := slices.ContainsFunc(deployment.ListenersOf(m.Items.Get("listeners")), func(l deployment.Listener) bool {
 			return l.Port == port && !slices.Contains(controllers, l.Name)
 		})
 		// Since KAFKA-14658, a broker opens its ports only when it has caught up with the controllers.
@@ -62,8 +62,8 @@ func (p pods) checkProbes() {
 }
 
 // waitsForQuorum says that a probe of a combined server succeeds only when the controllers have a quorum.
-func waitsForQuorum(m *deploy.Machine, name string, probe *source.Tree, ofBroker, opensLate bool) bool {
-	return name != "livenessProbe" && deploy.IsBroker(m) && deploy.IsController(m) &&
+func waitsForQuorum(m *deployment.Machine, name string, probe *source.Tree, ofBroker, opensLate bool) bool {
+	return name != "livenessProbe" && deployment.IsBroker(m) && deployment.IsController(m) &&
 		((ofBroker && opensLate) || brokerRequest.MatchString(source.Words(probe.Peek("exec", "command"))))
 }
 
@@ -75,8 +75,8 @@ func (p pods) configures(port string) bool {
 }
 
 // checkQuorumWait reports a KRaft quorum that forms only when its pods are ready, while their probe waits for the quorum.
-func (p pods) checkQuorumWait(m *deploy.Machine, probe source.Item) {
-	links := deploy.LinksOf(m.Items.Find("controller.quorum.voters"))
+func (p pods) checkQuorumWait(m *deployment.Machine, probe source.Item) {
+	links := deployment.LinksOf(m.Items.Find("controller.quorum.voters"))
 	if len(links) > 1 && p.Container.Numbered && p.Container.Replicas.Num(1) >= len(links) &&
 		cmp.Or(p.Workload.Str("spec", "podManagementPolicy"), "OrderedReady") == "OrderedReady" {
 		p.r.suspect(p.Machine, probe,
@@ -120,15 +120,15 @@ var (
 
 // checkAdvertisedWait reports a probe that needs its own pod to be ready. The admin client asks the bootstrap server only
 // for the advertised addresses, and sends its request to one of those (AdminMetadataManager.isReady).
-func (p pods) checkAdvertisedWait(m *deploy.Machine, container *source.Tree) {
+func (p pods) checkAdvertisedWait(m *deployment.Machine, container *source.Tree) {
 	advertised := m.Items.Get("advertised.listeners")
-	bound := deploy.ListenersOf(cmp.Or(m.Items.Get("listeners"), advertised))
+	bound := deployment.ListenersOf(cmp.Or(m.Items.Get("listeners"), advertised))
 	for _, name := range []string{"startupProbe", "readinessProbe"} {
 		request := topicsRequest.FindStringSubmatch(source.Words(container.Peek(name, "exec", "command")))
-		for _, l := range deploy.ListenersOf(advertised) {
+		for _, l := range deployment.ListenersOf(advertised) {
 			service := serviceAddress.FindStringSubmatch(l.Host)
 			if request != nil && service != nil && p.needsReadiness(service[1]) &&
-				slices.ContainsFunc(bound, func(b deploy.Listener) bool { return b.Name == l.Name && b.Port == request[1] }) {
+				slices.ContainsFunc(bound, func(b deployment.Listener) bool { return b.Name == l.Name && b.Port == request[1] }) {
 				p.r.suspect(p.Machine, source.Item{Name: name, At: container.PlaceOf(name)},
 					"the probe connects to the advertised address, and the Service %s leads only to ready pods, "+
 						"so the pod never becomes ready; set publishNotReadyAddresses: true", service[1])

@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"cmp"
@@ -122,13 +122,13 @@ func (s serverCheck) checkDiscoveryPlugin() {
 var pluginBackend = lazyregexp.New(`_(k8s|consul|etcd|aws)$`)
 
 // checkDiscovery warns of a member of a Compose project that the others cannot address, and of a discovery that is not checked.
-func (r *Runner) checkDiscovery(m, first *deploy.Machine) {
+func (r *Runner) checkDiscovery(m, first *deployment.Machine) {
 	backend := cmp.Or(m.Items.Find("cluster_formation.peer_discovery_backend"), m.Items.Find("cluster_formation.backend"))
 	if m.Network == nil && (backend == nil || !registryBackend.MatchString(backend.Value)) {
 		return
 	}
 	_, host, _ := strings.Cut(m.Node.Name, "@")
-	listed := slices.DeleteFunc(m.Links(), func(l deploy.Link) bool { return !strings.HasPrefix(l.Item.Name, "cluster_formation.") })
+	listed := slices.DeleteFunc(m.Links(), func(l deployment.Link) bool { return !strings.HasPrefix(l.Item.Name, "cluster_formation.") })
 	switch {
 	case m.Node.LongNames && host != "" && !strings.Contains(host, "."):
 		r.suspect(m, source.Item{Name: "RABBITMQ_USE_LONGNAME"},
@@ -136,10 +136,10 @@ func (r *Runner) checkDiscovery(m, first *deploy.Machine) {
 	case m.Node.LongNames != first.Node.LongNames && m.Complete && first.Complete:
 		r.broken(m, source.Item{Name: "RABBITMQ_USE_LONGNAME"},
 			"only one of %s and %s uses long names, so they cannot join each other; they are simulated as one cluster", m.Label(), first.Label())
-	case backend != nil && deploy.DiscoversPeers(*backend):
+	case backend != nil && deployment.DiscoversPeers(*backend):
 		r.Log.Assume("rabbitmq", backend.At, backend.Name, "what this peer discovery finds depends on more than the files; the nodes are assumed to form one cluster")
-	case len(listed) > 0 && host != "" && len(m.Node.Targets) == 0 && !slices.ContainsFunc(listed, func(l deploy.Link) bool {
-		return source.Unset(l.Host) || deploy.ShortHost(l.Host) == deploy.ShortHost(host)
+	case len(listed) > 0 && host != "" && len(m.Node.Targets) == 0 && !slices.ContainsFunc(listed, func(l deployment.Link) bool {
+		return source.Unset(l.Host) || deployment.ShortHost(l.Host) == deployment.ShortHost(host)
 	}):
 		r.Log.Assume("rabbitmq", listed[0].Item.At, "cluster_formation.classic_config.nodes",
 			"the list lacks the node itself, so whether it joins depends on the version and the order in which the nodes start; it is simulated as a member")
@@ -162,8 +162,8 @@ func (r *Runner) checkPrefixes(c RabbitMQ) {
 	first := nodes[0].Node.Prefix.Value
 	for _, m := range nodes {
 		own := m.Node.Prefix
-		discovers := slices.ContainsFunc(m.Items, func(it source.Item) bool { return deploy.DiscoversPeers(it) && hostBackend.MatchString(it.Value) })
-		perPod := m.Count > 1 && (strings.Contains(own.Value, deploy.PodName) || strings.Contains(own.Value, deploy.PodIndex))
+		discovers := slices.ContainsFunc(m.Items, func(it source.Item) bool { return deployment.DiscoversPeers(it) && hostBackend.MatchString(it.Value) })
+		perPod := m.Count > 1 && (strings.Contains(own.Value, deployment.PodName) || strings.Contains(own.Value, deployment.PodIndex))
 		if discovers && len(m.Node.Targets) == 0 && (perPod || (own.Value != first && own.Value != "" && first != "" && !source.Unset(own.Value+first))) {
 			r.broken(m, own, "this peer discovery needs the same name before the @ on all nodes, so they do not find each other; they are simulated as one cluster")
 			return
@@ -172,7 +172,7 @@ func (r *Runner) checkPrefixes(c RabbitMQ) {
 }
 
 // checkPublished reports a container in which the nodes on other hosts cannot look up the port of its node.
-func (r *Runner) checkPublished(m *deploy.Machine, nodes []*deploy.Machine) {
+func (r *Runner) checkPublished(m *deployment.Machine, nodes []*deployment.Machine) {
 	if !m.ClosedAt.IsZero() && m.Host != nodes[0].Host {
 		r.suspect(m, source.Item{Name: "ports", At: m.ClosedAt},
 			"port 4369 is not published, so nodes on other hosts reach this one only through an overlay network; they are simulated as one cluster")
@@ -201,9 +201,9 @@ func (s serverCheck) checkOwnName() {
 		s.r.suspect(s.Machine, *it,
 			"a name with dots needs RABBITMQ_USE_LONGNAME=true, without which other nodes and rabbitmqctl do not reach the node; it is simulated as reachable")
 	}
-	if _, host, _ := strings.Cut(name, "@"); s.Machine.Isolated() && !deploy.Loopback(host) && s.Network.Extra[host] == "" && !s.Definition.Has("domainname") &&
-		!deploy.AnswersTo(s.Hosts, host) && !deploy.AnswersTo(s.Hosts, deploy.ShortHost(host)) && !s.Network.Swarm &&
-		deploy.HostLabel.MatchString(host) && !strings.Contains(host, "_"+s.Name+"_") && !strings.Contains(host, "-"+s.Name+"-") {
+	if _, host, _ := strings.Cut(name, "@"); s.Machine.Isolated() && !deployment.Loopback(host) && s.Network.Extra[host] == "" && !s.Definition.Has("domainname") &&
+		!deployment.AnswersTo(s.Hosts, host) && !deployment.AnswersTo(s.Hosts, deployment.ShortHost(host)) && !s.Network.Swarm &&
+		deployment.HostLabel.MatchString(host) && !strings.Contains(host, "_"+s.Name+"_") && !strings.Contains(host, "-"+s.Name+"-") {
 		s.r.suspect(s.Machine, source.Item{Name: n.Prefix.Name, At: n.Prefix.At},
 			"%s is not a name of this container, so the node does not start; it is simulated as running", host)
 	}
@@ -225,7 +225,7 @@ func (s serverCheck) checkJoinTarget() {
 }
 
 // checkCookie warns of a node whose Erlang cookie is not that of the others.
-func (r *Runner) checkCookie(m *deploy.Machine, nodes []*deploy.Machine) {
+func (r *Runner) checkCookie(m *deployment.Machine, nodes []*deployment.Machine) {
 	if first := nodes[0].Cookie.Value; first != "" && m.Cookie.Value != "" && m.Cookie.Value != first && !source.Unset(first+m.Cookie.Value) {
 		r.broken(m, m.Cookie,
 			"%s and %s have different Erlang cookies, so they cannot join each other; they are simulated as one cluster", m.Label(), nodes[0].Label())
@@ -234,14 +234,16 @@ func (r *Runner) checkCookie(m *deploy.Machine, nodes []*deploy.Machine) {
 		r.broken(m, source.Item{Name: "RABBITMQ_ERLANG_COOKIE"},
 			"nothing gives the node an Erlang cookie, so it generates its own and cannot join; the nodes are simulated as one cluster")
 	} else if m.Node.UnseenCookie && m.Cookie.Value == "" &&
-		!slices.ContainsFunc(nodes, func(o *deploy.Machine) bool { return o != m && o.Store != "" && path.Dir(o.Store) == path.Dir(m.Store) }) {
+		!slices.ContainsFunc(nodes, func(o *deployment.Machine) bool {
+			return o != m && o.Store != "" && path.Dir(o.Store) == path.Dir(m.Store)
+		}) {
 		r.Log.Assume("rabbitmq", m.At, m.Name, "no variable or file gives the node an Erlang cookie that its image uses; the nodes are assumed to have the same one")
 	}
 }
 
 // checkMemberNames warns of a node that has the name of another, or calls the others by names that they do not have.
-func (r *Runner) checkMemberNames(m *deploy.Machine, nodes []*deploy.Machine) {
-	if i := slices.IndexFunc(nodes, func(o *deploy.Machine) bool { return o.Node.Name == m.Node.Name }); m.Node.Name != "" && nodes[i] != m && m.Network != nil {
+func (r *Runner) checkMemberNames(m *deployment.Machine, nodes []*deployment.Machine) {
+	if i := slices.IndexFunc(nodes, func(o *deployment.Machine) bool { return o.Node.Name == m.Node.Name }); m.Node.Name != "" && nodes[i] != m && m.Network != nil {
 		r.broken(m, source.Item{Name: m.Name},
 			"%s and %s have the same node name, so they cannot join each other; they are simulated as one cluster", m.Label(), nodes[i].Label())
 	}
@@ -252,20 +254,20 @@ func (r *Runner) checkMemberNames(m *deploy.Machine, nodes []*deploy.Machine) {
 }
 
 // checkNodeLink compares the name by which a node calls another with the name that this one has.
-func (r *Runner) checkNodeLink(m *deploy.Machine, nodes []*deploy.Machine, l deploy.Link) {
+func (r *Runner) checkNodeLink(m *deployment.Machine, nodes []*deployment.Machine, l deployment.Link) {
 	target, _ := m.Reached(l, nodes)
-	if target == nil && m.Network != nil && m.Network.Extra[l.Host] == "" && !deploy.HostLabel.MatchString(l.Host) {
+	if target == nil && m.Network != nil && m.Network.Extra[l.Host] == "" && !deployment.HostLabel.MatchString(l.Host) {
 		r.Log.Assume("rabbitmq", l.Item.At, l.Item.Name, "the files do not show which node this is; it is assumed to be a member")
 	}
-	if name, _, _ := strings.Cut(cmp.Or(target, &deploy.Machine{}).Node.Name, "@"); name != "" && l.ID != name && l.ID != l.Host && !source.Unset(l.ID) &&
-		!slices.ContainsFunc(nodes, func(o *deploy.Machine) bool { return strings.HasPrefix(o.Node.Name, l.ID+"@"+l.Host) }) {
+	if name, _, _ := strings.Cut(cmp.Or(target, &deployment.Machine{}).Node.Name, "@"); name != "" && l.ID != name && l.ID != l.Host && !source.Unset(l.ID) &&
+		!slices.ContainsFunc(nodes, func(o *deployment.Machine) bool { return strings.HasPrefix(o.Node.Name, l.ID+"@"+l.Host) }) {
 		r.broken(m, l.Item, "the node of %s is called %s, so the others do not find it; it is simulated as a member", target.Label(), source.Short(target.Node.Name))
-	} else if target != nil && (target.Node.Random || (target.Node.Name != "" && deploy.ShortHost(target.Node.Name) != deploy.ShortHost(l.Host))) {
+	} else if target != nil && (target.Node.Random || (target.Node.Name != "" && deployment.ShortHost(target.Node.Name) != deployment.ShortHost(l.Host))) {
 		r.broken(m, l.Item, "the node of %s has another name, because its hostname: is not %s, so the others do not find it; it is simulated as a member",
 			target.Label(), source.Short(l.Host))
-	} else if name := cmp.Or(target, &deploy.Machine{}).Node.Name; name != "" && !strings.HasSuffix(name, "@"+l.Host) &&
+	} else if name := cmp.Or(target, &deployment.Machine{}).Node.Name; name != "" && !strings.HasSuffix(name, "@"+l.Host) &&
 		!source.Unset(l.Host) && (!target.Node.LongNames || l.ID != l.Host) &&
-		!slices.ContainsFunc(nodes, func(o *deploy.Machine) bool { return strings.HasSuffix(o.Node.Name, "@"+l.Host) }) {
+		!slices.ContainsFunc(nodes, func(o *deployment.Machine) bool { return strings.HasSuffix(o.Node.Name, "@"+l.Host) }) {
 		r.suspect(m, l.Item, "the node of %s is called %s, so the others do not find it; it is simulated as a member", target.Label(), source.Short(name))
 	}
 }

@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"cmp"
@@ -12,7 +12,7 @@ import (
 
 // Change is what an operator changes in the servers of one cluster.
 type Change struct {
-	Servers     []*deploy.Machine
+	Servers     []*deployment.Machine
 	Settings    source.Items // of the brokers
 	Version     string       // "" if it stays
 	Mode        string       // of RocketMQ, with placeholders for the settings that it needs; "" if it stays
@@ -21,7 +21,7 @@ type Change struct {
 
 // Rerun checks every subject again with a change, and returns the faults of a cluster. It leaves the deployment and the log
 // as they were.
-func (r *Runner) Rerun(c Change, model, cluster string) []deploy.Fact {
+func (r *Runner) Rerun(c Change, model, cluster string) []deployment.Fact {
 	r.rerunning.Lock()
 	defer r.rerunning.Unlock()
 	defer replace(r.Log, *source.NewLog())()
@@ -31,8 +31,8 @@ func (r *Runner) Rerun(c Change, model, cluster string) []deploy.Fact {
 	if c.Version != "" {
 		defer replace(&r.Options.Version, c.Version)()
 	}
-	grows := slices.IndexFunc(c.Servers, func(m *deploy.Machine) bool {
-		return deploy.IsBroker(m) && ((m.Wired() && m.Host == "") || r.workloadOf(m).Has("spec", "template"))
+	grows := slices.IndexFunc(c.Servers, func(m *deployment.Machine) bool {
+		return deployment.IsBroker(m) && ((m.Wired() && m.Host == "") || r.workloadOf(m).Has("spec", "template"))
 	})
 	if grows >= 0 && c.MoreBrokers != 0 {
 		defer r.addPods(r.workloadOf(c.Servers[grows]), c.MoreBrokers)()
@@ -48,7 +48,7 @@ func (r *Runner) Rerun(c Change, model, cluster string) []deploy.Fact {
 
 // addPods raises the replicas of a Kubernetes workload, if there is one, and returns the function that restores them.
 func (r *Runner) addPods(workload *source.Tree, more int) (restore func()) {
-	i := slices.IndexFunc(r.Out.Pods, func(p deploy.Pods) bool { return p.Workload == workload })
+	i := slices.IndexFunc(r.Out.Pods, func(p deployment.Pods) bool { return p.Workload == workload })
 	if i < 0 {
 		return func() {}
 	}
@@ -69,13 +69,13 @@ func replace[T any](variable *T, value T) (restore func()) {
 }
 
 // server returns a server with the change. grows says that it stands for the added brokers too.
-func (c Change) server(m deploy.Machine, grows bool) deploy.Machine {
+func (c Change) server(m deployment.Machine, grows bool) deployment.Machine {
 	if m.Role != "broker" {
 		return m
 	}
 	m.Items = slices.Concat(m.Items, c.Settings)
-	if key := deploy.RocketModeKeys[c.Mode]; key != "" {
-		m.Items = slices.Concat(m.Items, source.Items{{Name: key, Value: "true", At: m.At}}, deploy.RocketModeLacks(c.Mode, m.Items))
+	if key := deployment.RocketModeKeys[c.Mode]; key != "" {
+		m.Items = slices.Concat(m.Items, source.Items{{Name: key, Value: "true", At: m.At}}, deployment.RocketModeLacks(c.Mode, m.Items))
 	}
 	if c.Version != "" {
 		m.Version = product.Version{Number: c.Version, Image: m.Version.Image, At: m.Version.At}

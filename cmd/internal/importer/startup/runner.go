@@ -1,5 +1,5 @@
-// Package check finds what keeps a deployment from starting or from forming its cluster. table.go lists all checks.
-package check
+// Package startup finds what keeps a deployment from starting or from forming its cluster. table.go lists all checks.
+package startup
 
 import (
 	"sync"

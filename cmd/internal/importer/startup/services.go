@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"cmp"
@@ -24,14 +24,14 @@ import (
 // pods checks a workload that runs servers.
 type pods struct {
 	r *Runner
-	deploy.Pods
+	deployment.Pods
 }
 
 // checkAddresses reports the addresses by which the servers of a workload do not reach the others.
 func (p pods) checkAddresses() {
 	m := p.Configured()
-	links := slices.Concat(m.Links(), deploy.LinksOf(m.Items.Find("dLegerPeers")), deploy.LinksOf(m.Items.Find("controllerAddr")))
-	if l, ok := m.InterBroker(); ok && m.Model == "kafka" && deploy.IsBroker(m) {
+	links := slices.Concat(m.Links(), deployment.LinksOf(m.Items.Find("dLegerPeers")), deployment.LinksOf(m.Items.Find("controllerAddr")))
+	if l, ok := m.InterBroker(); ok && m.Model == "kafka" && deployment.IsBroker(m) {
 		links = append(links, l)
 	}
 	for _, l := range links {
@@ -48,7 +48,7 @@ func (p pods) checkAddresses() {
 func (p pods) checkJoining() {
 	switch settings := p.Configured().Items; {
 	case cmp.Or(p.Container.KnownImage(), &product.Preset{}).Name != "rabbitmq" || p.Container.Replicas.Num(1) <= 1:
-	case slices.ContainsFunc(settings, deploy.DiscoversPeers):
+	case slices.ContainsFunc(settings, deployment.DiscoversPeers):
 		p.checkDiscovery(settings)
 	default:
 		p.checkJoinTargets()
@@ -56,9 +56,9 @@ func (p pods) checkJoining() {
 }
 
 // checkAdvertisedHost warns of a Kafka broker that advertises its host name by default, in a pod without a DNS record.
-func (p pods) checkAdvertisedHost(m *deploy.Machine) {
+func (p pods) checkAdvertisedHost(m *deployment.Machine) {
 	pod := manifest.PodOf(p.Workload)
-	if m.Model != "kafka" || m.Role != "broker" || !deploy.IsBroker(m) || !m.Complete || p.Container.Numbered ||
+	if m.Model != "kafka" || m.Role != "broker" || !deployment.IsBroker(m) || !m.Complete || p.Container.Numbered ||
 		pod.Has("hostname") || pod.Has("subdomain") || p.resolvesItself() ||
 		m.Items.Has("advertised.host.name") || m.Items.Has("host.name") || p.mentions("hostname_command") || p.Workload.Str("kind") == "Pod" {
 		return
@@ -67,7 +67,7 @@ func (p pods) checkAdvertisedHost(m *deploy.Machine) {
 		return
 	}
 	it := cmp.Or(m.Items.Find("advertised.listeners"), m.Items.Find("listeners"), &source.Item{})
-	if !source.Unset(it.Value) && !slices.ContainsFunc(deploy.ListenersOf(it.Value), func(l deploy.Listener) bool { return l.Host != "" }) {
+	if !source.Unset(it.Value) && !slices.ContainsFunc(deployment.ListenersOf(it.Value), func(l deployment.Listener) bool { return l.Host != "" }) {
 		p.r.Log.Assume("kafka", cmp.Or(it.At, m.At), "advertised.listeners",
 			"no host is set, so the broker advertises the name of its pod, which other pods cannot resolve; it is simulated as reachable")
 	}
@@ -76,7 +76,7 @@ func (p pods) checkAdvertisedHost(m *deploy.Machine) {
 const firstNodePort = 30000
 
 // checkLink reports an address that leads to no server.
-func (p pods) checkLink(l deploy.Link) {
+func (p pods) checkLink(l deployment.Link) {
 	why, absent := p.unreachable(l)
 	port, _ := strconv.Atoi(l.Port)
 	if absent && l.Item.Name == "advertised.listeners" && (p.Container.Replicas.Num(1) == 1 || port >= firstNodePort) { // it may be the name of a node
@@ -102,7 +102,7 @@ func (p pods) checkLink(l deploy.Link) {
 
 // reachesMajority says that a setting lists KRaft voters of which enough for a quorum may be reached.
 func (p pods) reachesMajority(it source.Item) bool {
-	links, reached := deploy.LinksOf(&it), 0
+	links, reached := deployment.LinksOf(&it), 0
 	for _, l := range links {
 		if why, _ := p.unreachable(l); why.IsZero() {
 			reached++
@@ -113,26 +113,26 @@ func (p pods) reachesMajority(it source.Item) bool {
 
 // hasAlternative says that an address is in a list of NameServers of which another may be reached. One is enough for a
 // broker to work.
-func (p pods) hasAlternative(l deploy.Link) bool {
-	return l.Item.Name == "namesrvAddr" && slices.ContainsFunc(deploy.LinksOf(&l.Item), func(other deploy.Link) bool {
+func (p pods) hasAlternative(l deployment.Link) bool {
+	return l.Item.Name == "namesrvAddr" && slices.ContainsFunc(deployment.LinksOf(&l.Item), func(other deployment.Link) bool {
 		why, _ := p.unreachable(other)
 		return why.IsZero()
 	})
 }
 
 // checkVoter reports a voter whose address is that of a pod with another id.
-func (p pods) checkVoter(l deploy.Link) {
+func (p pods) checkVoter(l deployment.Link) {
 	label, _, _ := strings.Cut(l.Host, ".")
 	pod := podOfSet.FindStringSubmatch(label)
 	if pod == nil || l.Item.Name != "controller.quorum.voters" || !source.Digits.MatchString(l.ID) {
 		return
 	}
-	set := slices.DeleteFunc(slices.Clone(p.r.Out.Pods), func(o deploy.Pods) bool { // in the order of their numbers
+	set := slices.DeleteFunc(slices.Clone(p.r.Out.Pods), func(o deployment.Pods) bool { // in the order of their numbers
 		return !o.Container.Numbered || o.Container.Name != pod[1] || source.NamespaceOf(o.Workload) != source.NamespaceOf(p.Workload) ||
 			o.Workload.Has("spec", "ordinals")
 	})
 	if index, _ := strconv.Atoi(pod[2]); index < len(set) && !set[index].Machine.UnreadImage {
-		if id := deploy.BrokerID(set[index].Machine); source.Digits.MatchString(id) && id != l.ID {
+		if id := deployment.BrokerID(set[index].Machine); source.Digits.MatchString(id) && id != l.ID {
 			p.r.suspect(p.Machine, l.Item,
 				"the voter %s is addressed as %s, which has the id %s; the quorum is simulated as if they matched", l.ID, source.Short(label), id)
 		}
@@ -141,16 +141,16 @@ func (p pods) checkVoter(l deploy.Link) {
 
 // withoutService returns the workload of the servers that an address must mean, if no Service in the files can have its
 // name; otherwise nil. In a chart, the beginning of a name can be that of the release.
-func (p pods) withoutService(l deploy.Link) *source.Tree {
+func (p pods) withoutService(l deployment.Link) *source.Tree {
 	labels := strings.Split(l.Host, ".")
 	name := labels[0]
 	if podOfSet.MatchString(name) && len(labels) > 1 {
 		name = labels[1]
 	}
-	i := slices.IndexFunc(p.r.Out.Pods, func(o deploy.Pods) bool {
+	i := slices.IndexFunc(p.r.Out.Pods, func(o deployment.Pods) bool {
 		return o.Machine.Role == linkRoles[l.Item.Name] && (o.Workload != p.Workload || p.Container.Replicas.Num(1) > 1)
 	})
-	if i < 0 || source.Unset(name) || deploy.Loopback(l.Host) || net.ParseIP(l.Host) != nil || p.resolvesItself() ||
+	if i < 0 || source.Unset(name) || deployment.Loopback(l.Host) || net.ParseIP(l.Host) != nil || p.resolvesItself() ||
 		(!clusterHost.MatchString(l.Host) && name == labels[0]) ||
 		slices.ContainsFunc(p.around("Service"), func(t *source.Tree) bool {
 			return source.Unset(source.NameOf(t)) || source.NameOf(t) == labels[0] || strings.HasSuffix(source.NameOf(t), name[strings.LastIndexByte(name, '-')+1:])
@@ -163,13 +163,13 @@ func (p pods) withoutService(l deploy.Link) *source.Tree {
 // checkNameServers warns of a broker that names one Service for several NameServers. They do not replicate, and the
 // broker keeps one connection for each address.
 func (p pods) checkNameServers(addresses *source.Item) {
-	links := deploy.LinksOf(addresses)
+	links := deployment.LinksOf(addresses)
 	if len(links) != 1 || p.Machine.Role != "broker" {
 		return
 	}
 	name, _, _ := strings.Cut(links[0].Host, ".")
 	for _, service := range source.Only(p.around("Service"), manifest.IsNamed("Service", name)) {
-		if i := slices.IndexFunc(p.r.Out.Pods, func(o deploy.Pods) bool {
+		if i := slices.IndexFunc(p.r.Out.Pods, func(o deployment.Pods) bool {
 			return o.Machine.Role == "namesrv" && o.Machine.Count > 1 && manifest.Selects(service, o.Workload)
 		}); i >= 0 && !podOfSet.MatchString(name) {
 			p.r.Log.Assume("rocketmq", addresses.At, cmp.Or(addresses.As, addresses.Name),
@@ -192,7 +192,7 @@ func (p pods) around(kinds ...string) []*source.Tree {
 	for _, name := range p.r.Files.Entries(p.Workload.At, "..") {
 		if folderOfKind.MatchString(name) && p.r.Out.Rendered[p.Workload.At.File] == nil {
 			all = append(all, source.Only(p.r.manifests.ResourcesIn(source.Resolve(p.Workload.At, "../"+name)), func(t *source.Tree) bool {
-				return t.Str("kind") != "Service" || slices.ContainsFunc(p.r.Out.Pods, func(o deploy.Pods) bool { return manifest.Selects(t, o.Workload) })
+				return t.Str("kind") != "Service" || slices.ContainsFunc(p.r.Out.Pods, func(o deployment.Pods) bool { return manifest.Selects(t, o.Workload) })
 			})...)
 		}
 	}
@@ -225,7 +225,7 @@ func (p pods) resolvesItself() bool {
 var linkRoles = map[string]string{"zookeeper.connect": "zookeeper", "namesrvAddr": "namesrv",
 	"controller.quorum.voters": "broker", "advertised.listeners": "broker"}
 
-func notListening(m *deploy.Machine, port string) result.Text {
+func notListening(m *deployment.Machine, port string) result.Text {
 	return i18n.Textf("%s does not listen on port %s", m.Label(), port)
 }
 
@@ -298,7 +298,7 @@ func (p pods) nodeName() (node source.Item, long, ok bool) {
 	long = !strings.EqualFold(cmp.Or(p.Container.Env.Get("RABBITMQ_USE_LONGNAME"), "false"), "false") || p.mentions("use_longname=")
 	node = *cmp.Or(p.Container.Env.Find("RABBITMQ_NODENAME"), &source.Item{Name: "RABBITMQ_NODENAME", Value: "rabbit", At: p.Machine.At})
 	if node.Value == "rabbit" && !long {
-		node.Value += "@" + deploy.PodName
+		node.Value += "@" + deployment.PodName
 	}
 	return node, long, p.Machine.Complete && p.Machine.Node.Prefix.At == node.At && strings.Contains(node.Value, "@")
 }
@@ -306,7 +306,7 @@ func (p pods) nodeName() (node source.Item, long, ok bool) {
 // checkJoinTargets reports a join_cluster that names a pod by a short name although the nodes have long ones.
 func (p pods) checkJoinTargets() {
 	if !strings.EqualFold(p.Container.Env.Get("RABBITMQ_USE_LONGNAME"), "true") ||
-		!strings.Contains(strings.ReplaceAll(p.Machine.Node.Written.Value, deploy.PodName, ""), ".") {
+		!strings.Contains(strings.ReplaceAll(p.Machine.Node.Written.Value, deployment.PodName, ""), ".") {
 		return
 	}
 	for _, l := range p.Machine.Node.Targets {
@@ -323,11 +323,11 @@ func (p pods) checkNodeHost() {
 	_, host, _ := strings.Cut(node.Value, "@")
 	switch {
 	case !ok:
-	case !long && (strings.Contains(strings.ReplaceAll(host, deploy.PodName, ""), ".") || host == deploy.PodAddress):
+	case !long && (strings.Contains(strings.ReplaceAll(host, deployment.PodName, ""), ".") || host == deployment.PodAddress):
 		p.r.broken(p.Machine, node,
 			"a name with dots needs RABBITMQ_USE_LONGNAME=true, without which other nodes and rabbitmqctl do not reach the node; it is simulated as reachable")
-	case p.Container.Numbered && strings.HasPrefix(host, deploy.PodName):
-		p.checkLink(deploy.Link{Host: strings.Replace(host, deploy.PodName, p.Container.Name+"-0", 1), Item: node})
+	case p.Container.Numbered && strings.HasPrefix(host, deployment.PodName):
+		p.checkLink(deployment.Link{Host: strings.Replace(host, deployment.PodName, p.Container.Name+"-0", 1), Item: node})
 	}
 }
 
@@ -336,9 +336,9 @@ func (p pods) checkDiscoveredNames(settings source.Items) {
 	node, _, ok := p.nodeName()
 	kind := cmp.Or(p.Container.Env.Get("K8S_ADDRESS_TYPE"), settings.Get("cluster_formation.k8s.address_type"), "ip")
 	suffix := cmp.Or(p.Container.Env.Get("K8S_HOSTNAME_SUFFIX"), settings.Get("cluster_formation.k8s.hostname_suffix"))
-	_, domain, named := strings.Cut(node.Value, deploy.PodName)
+	_, domain, named := strings.Cut(node.Value, deployment.PodName)
 	if ok && ((named && (kind == "ip" || (kind == "hostname" && domain != suffix && (!source.Unset(domain+suffix) || suffix == "" || domain == "")))) ||
-		(kind == "hostname" && strings.Contains(node.Value, deploy.PodAddress))) {
+		(kind == "hostname" && strings.Contains(node.Value, deployment.PodAddress))) {
 		p.r.broken(p.Machine, node,
 			"address_type and hostname_suffix make peer discovery look for other node names than this one; the nodes are simulated as one cluster")
 	}

@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"slices"
@@ -79,7 +79,7 @@ func checkStrimziListeners(reject func(at source.Place, name string, why result.
 // change. What they find is only probable.
 type strimziValidation struct {
 	r       *Runner
-	brokers *deploy.Machine
+	brokers *deployment.Machine
 }
 
 func (v strimziValidation) reject(at source.Place, name string, why result.Text) {

@@ -1,4 +1,4 @@
-package check
+package startup
 
 // All lists the checks. Those of one subject run in this order. Users write the IDs into their pipelines, so they do not change.
 var All = []Check{

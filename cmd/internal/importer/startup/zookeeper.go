@@ -1,4 +1,4 @@
-package check
+package startup
 
 import (
 	"cmp"
@@ -16,16 +16,16 @@ import (
 var quorumPorts = lazyregexp.New(`:\d+:\d+`)
 
 // checkServerList compares the list of a ZooKeeper server with its own id and with the list of the first server.
-func (k kafkaCheck) checkServerList(m *deploy.Machine) {
-	numbered := func(m *deploy.Machine) []deploy.Link {
-		if links := m.Links(); len(links) > 1 && !slices.ContainsFunc(links, func(l deploy.Link) bool {
+func (k kafkaCheck) checkServerList(m *deployment.Machine) {
+	numbered := func(m *deployment.Machine) []deployment.Link {
+		if links := m.Links(); len(links) > 1 && !slices.ContainsFunc(links, func(l deployment.Link) bool {
 			return !source.Digits.MatchString(l.ID) || source.Unset(l.Item.Value)
 		}) {
 			return links
 		}
 		return nil
 	}
-	members := func(links []deploy.Link) (out []string) {
+	members := func(links []deployment.Link) (out []string) {
 		for _, l := range links {
 			out = append(out, l.ID+quorumPorts.FindString(l.Item.Value))
 		}
@@ -39,7 +39,7 @@ func (k kafkaCheck) checkServerList(m *deploy.Machine) {
 		k.r.suspect(m, links[0].Item, "%s and %s list different ids or ports for the ensemble; they are simulated as if they agreed", m.Label(), first.Label())
 	}
 	for i, l := range links {
-		if slices.ContainsFunc(links[:i], func(o deploy.Link) bool {
+		if slices.ContainsFunc(links[:i], func(o deployment.Link) bool {
 			return (o.ID == l.ID && o.Item.Value != l.Item.Value) || (o.ID != l.ID && o.Item.Value == l.Item.Value)
 		}) {
 			k.r.suspect(m, l.Item, "the server list has an id or an address twice; the ensemble is simulated with distinct ones")
@@ -49,7 +49,7 @@ func (k kafkaCheck) checkServerList(m *deploy.Machine) {
 	if !source.Digits.MatchString(id) {
 		return
 	}
-	own := slices.IndexFunc(links, func(l deploy.Link) bool { return l.ID == id })
+	own := slices.IndexFunc(links, func(l deployment.Link) bool { return l.ID == id })
 	if own < 0 || m.NamesAnother(links[own], k.Keepers) || cmp.Or(k.r.addressed(links[own].Host, k.Keepers), m) != m {
 		k.r.suspect(m, links[max(own, 0)].Item,
 			"the list does not name %s under its id %s, so it does not join the others; it is simulated as a member", m.Label(), id)
@@ -57,7 +57,7 @@ func (k kafkaCheck) checkServerList(m *deploy.Machine) {
 }
 
 // checkQuorumSettings warns of what a member of an ensemble needs to start (QuorumPeerConfig.checkValidity).
-func (k kafkaCheck) checkQuorumSettings(m *deploy.Machine, links []deploy.Link) {
+func (k kafkaCheck) checkQuorumSettings(m *deployment.Machine, links []deployment.Link) {
 	for _, l := range links {
 		address, _, _ := strings.Cut(strings.TrimSpace(l.Item.Value), ";")
 		if ports := strings.Split(address, ":")[1:]; len(ports) == 1 && l.Item.As == "" {
@@ -77,10 +77,10 @@ const portOfClients i18n.Msg = "port %s is also the one for clients, and the ser
 
 // useOneKeeper reports whether all brokers reach the same ZooKeeper server and no other, so that they need no ensemble.
 func (k kafkaCheck) useOneKeeper() bool {
-	used := map[*deploy.Machine]bool{}
+	used := map[*deployment.Machine]bool{}
 	for _, m := range k.Brokers {
-		for _, l := range deploy.LinksOf(m.Items.Find("zookeeper.connect")) {
-			i := slices.IndexFunc(k.Keepers, func(z *deploy.Machine) bool { return z.Name == l.Host && z.Count == 1 })
+		for _, l := range deployment.LinksOf(m.Items.Find("zookeeper.connect")) {
+			i := slices.IndexFunc(k.Keepers, func(z *deployment.Machine) bool { return z.Name == l.Host && z.Count == 1 })
 			if i < 0 || m.Network == nil {
 				return false
 			}
@@ -94,11 +94,11 @@ func (k kafkaCheck) useOneKeeper() bool {
 
 // checkStandalone reports several ZooKeeper servers that form no ensemble.
 func (k kafkaCheck) checkStandalone() {
-	keepers := deploy.EachServer(k.Keepers)
-	if k.KRaft || !deploy.AllStandalone(keepers) {
+	keepers := deployment.EachServer(k.Keepers)
+	if k.KRaft || !deployment.AllStandalone(keepers) {
 		return
 	}
-	why := i18n.Textf(deploy.NoEnsemble, len(keepers))
+	why := i18n.Textf(deployment.NoEnsemble, len(keepers))
 	if k.useOneKeeper() {
 		k.r.Log.Assume("kafka", keepers[0].At, keepers[0].Name, "%s", why)
 	} else {

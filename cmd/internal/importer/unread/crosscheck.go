@@ -1,4 +1,4 @@
-package account
+package unread
 
 import (
 	"slices"
@@ -51,7 +51,7 @@ func (r *Accountant) CrossCheck(products []string, simulated func(name string) [
 			continue
 		}
 		// A value from the files may have overridden the others. Roles, however, differ from broker to broker.
-		if s.name != "brokerRole" && slices.ContainsFunc(deploy.Written(r.Out.Machines), func(it source.Item) bool { return it.Name == s.name && it.From == "" }) {
+		if s.name != "brokerRole" && slices.ContainsFunc(deployment.Written(r.Out.Machines), func(it source.Item) bool { return it.Name == s.name && it.From == "" }) {
 			continue
 		}
 		taken := append(r.valuesTaken(s), simulated(s.name)...)
@@ -66,7 +66,7 @@ func (r *Accountant) CrossCheck(products []string, simulated func(name string) [
 
 // valuesTaken returns the values of a setting that the readers found, overridden or not.
 func (r *Accountant) valuesTaken(s decidingSetting) (out []string) {
-	all := deploy.Written(r.Out.Machines)
+	all := deployment.Written(r.Out.Machines)
 	for _, t := range r.Out.Topics {
 		all = append(all, t.Items...)
 	}

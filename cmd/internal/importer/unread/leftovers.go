@@ -1,4 +1,4 @@
-package account
+package unread
 
 import (
 	"path"
@@ -106,7 +106,7 @@ func (r *Accountant) unaccounted(f source.File, s statement) (places []source.Pl
 		before := f.Text[:span[0]]
 		at, known := f.At.Below(strings.Count(before, "\n"), ""), read
 		if name := topicOption.FindStringSubmatch(f.Text[span[0]:span[1]]); name != nil {
-			known = slices.ContainsFunc(r.Out.Topics, func(t *deploy.Topic) bool { return t.Name == name[1] })
+			known = slices.ContainsFunc(r.Out.Topics, func(t *deployment.Topic) bool { return t.Name == name[1] })
 		}
 		if !known && !notRun.MatchString(before[strings.LastIndexByte(before, '\n')+1:]) &&
 			!slices.ContainsFunc(r.Log.Omissions, func(o source.Entry) bool { return o.Unread && (o.At.Line == at.Line || o.At.Line == 1) && inFile(o.At) }) {
@@ -170,7 +170,7 @@ func (s *setupSearch) first(name string) bool {
 	absolute, _ := filepath.Abs(name) // without a working directory, nothing is visited
 	known := s.seen[absolute]
 	s.seen[absolute] = true
-	return !known && len(s.seen) < discover.MaxInstallers
+	return !known && len(s.seen) < nearby.MaxInstallers
 }
 
 // visit searches a folder that is relative to a place, and its folders for scripts down to a depth.
@@ -192,7 +192,7 @@ func (s *setupSearch) visit(by source.Place, folder string, depth int) {
 	}
 	for _, name := range entries {
 		switch file := path.Join(folder, name); {
-		case discover.TrialName.MatchString(name), name == "templates/" && slices.Contains(entries, "Chart.yaml"): // its values decide
+		case nearby.TrialName.MatchString(name), name == "templates/" && slices.Contains(entries, "Chart.yaml"): // its values decide
 		case strings.HasSuffix(name, "/"):
 			if depth > 0 && (setupFolder.MatchString(name) || (folder == "." && image.ServerName.MatchString(path.Base(name)))) {
 				s.visit(by, file, depth-1)
@@ -210,7 +210,7 @@ func isOtherDeployment(f source.File) bool {
 	isServer := func(line []string) bool {
 		return shell.ServerLike.MatchString(line[1]) && !product.Companion.MatchString(line[1])
 	}
-	if !source.ValuesName.MatchString(f.At.File) && !slices.ContainsFunc(discover.ImageLine.FindAllStringSubmatch(f.Text, source.MaxServers), isServer) {
+	if !source.ValuesName.MatchString(f.At.File) && !slices.ContainsFunc(nearby.ImageLine.FindAllStringSubmatch(f.Text, source.MaxServers), isServer) {
 		f.Text = strings.ReplaceAll(f.Text, "\nservices:", "\n")
 	}
 	return otherDeployment.MatchString(f.Text)

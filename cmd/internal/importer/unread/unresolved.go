@@ -1,4 +1,4 @@
-package account
+package unread
 
 import (
 	"cmp"
@@ -51,7 +51,7 @@ func (r *Accountant) AccountForUnchecked() {
 			}
 		}
 		for _, it := range list {
-			if undetermined(m, it) && !r.Log.WarnedAt(it.At) && !slices.ContainsFunc(r.Out.Faults, func(f deploy.Fault) bool { return f.At == it.At }) {
+			if undetermined(m, it) && !r.Log.WarnedAt(it.At) && !slices.ContainsFunc(r.Out.Faults, func(f deployment.Fault) bool { return f.At == it.At }) {
 				r.Log.Assume(m.Model, it.At, cmp.Or(it.As, it.Name),
 					"the files do not determine this value, so it was not checked; the servers are assumed to start and find each other with it")
 			}
@@ -63,13 +63,13 @@ func (r *Accountant) AccountForUnchecked() {
 var podField = lazyregexp.New(`\$\{((metadata|status|spec)\.[^}]*|pod-index)\}`)
 
 // undetermined says that a value is not known, apart from the name and address that a pod or a host usually looks up.
-func undetermined(m *deploy.Machine, it source.Item) bool {
+func undetermined(m *deployment.Machine, it source.Item) bool {
 	value := podField.ReplaceAllString(it.Value, "")
 	if m.InKubernetes || m.Installed {
 		if strings.HasPrefix(it.Name, "brokerIP") || it.Name == "advertised.host.name" {
 			return false
 		}
-		value, _, _ = strings.Cut(deploy.ListenerAddress.ReplaceAllString(value, ""), "@")
+		value, _, _ = strings.Cut(deployment.ListenerAddress.ReplaceAllString(value, ""), "@")
 	}
 	return source.Unset(value) && !m.Wired()
 }
@@ -77,7 +77,7 @@ func undetermined(m *deploy.Machine, it source.Item) bool {
 // AccountForMissing names the files that servers need and that were not found, and those in images that no server uses.
 func (r *Accountant) AccountForMissing() {
 	for _, f := range r.Out.Copied {
-		if !r.Out.Loaded[source.Resolve(f.At, f.File)] && !slices.ContainsFunc(r.Out.Missing, func(m deploy.Missing) bool { return m.Machine == f.Machine }) {
+		if !r.Out.Loaded[source.Resolve(f.At, f.File)] && !slices.ContainsFunc(r.Out.Missing, func(m deployment.Missing) bool { return m.Machine == f.Machine }) {
 			r.Log.Unread(f.Machine.Model, f.At, f.File, "the file is copied into the image but was not read, because nothing shows that a server uses it")
 		}
 	}
@@ -86,7 +86,7 @@ func (r *Accountant) AccountForMissing() {
 		if !source.IsConfig(m.File) {
 			continue
 		}
-		if at := r.nearby.NearbyText(m.At, discover.ScriptName,
+		if at := r.nearby.NearbyText(m.At, nearby.ScriptName,
 			lazyregexp.New(`>\s*\S*`+regexp.QuoteMeta(strings.ToValidUTF8(path.Base(m.File), "")))); !at.IsZero() {
 			if slices.ContainsFunc(r.Files.Given, func(f source.File) bool { return source.SameFile(f.At.File, at.File) }) {
 				r.Log.Warn(at, path.Base(m.File), "a command computes the content of this file, so it was not read")

@@ -19,7 +19,7 @@ type Env struct {
 	Files   *source.Files
 	Log     *source.Log
 	Budget  *source.Budget
-	Out     *deploy.Deployment
+	Out     *deployment.Deployment
 	Work    List
 }
 
@@ -57,7 +57,7 @@ func (e *Env) Number(name string, t *source.Tree, def int) int {
 }
 
 // SetCount sets the number of servers that a machine stands for.
-func (e *Env) SetCount(m *deploy.Machine, t *source.Tree, def int) {
+func (e *Env) SetCount(m *deployment.Machine, t *source.Tree, def int) {
 	m.Count, m.CountAt, m.CountFrom, m.CountWhy = e.Number(m.Name, t, def), t.Place(), "", result.Text{}
 	if t != nil && t.Num(-1) < 0 {
 		m.Counted, m.CountFrom, m.CountWhy = false, source.Assumed, i18n.T("assumed; set the number with --nodes")
@@ -70,7 +70,7 @@ func (e *Env) Deviates(it source.Item, why i18n.Msg, args ...any) {
 }
 
 // AddServers adds a machine, unless its resource is scaled to zero.
-func (e *Env) AddServers(m *deploy.Machine) {
+func (e *Env) AddServers(m *deployment.Machine) {
 	if m.Count == 0 {
 		e.Log.Skip(m.At, m.Name, "it has no replicas")
 		return
@@ -79,7 +79,7 @@ func (e *Env) AddServers(m *deploy.Machine) {
 }
 
 // ReplicationFactor sets a topic's replication factor to the number in t, or to def if t has none. A factor of 0 means the brokers' default.
-func (e *Env) ReplicationFactor(of *deploy.Topic, t *source.Tree, def int) {
+func (e *Env) ReplicationFactor(of *deployment.Topic, t *source.Tree, def int) {
 	if _, err := strconv.Atoi(t.Str()); err != nil && t.Str() != "" {
 		e.Log.Undetermined("kafka", t.At, "replication.factor")
 	}
@@ -95,5 +95,5 @@ func (e *Env) HasUnread(model string) bool {
 // NewEnv returns an environment with an empty log and an empty deployment. Its work list is yet to be set.
 func NewEnv(opt Options, access source.Access) Env {
 	log := source.NewLog()
-	return Env{Options: opt, Files: source.NewFiles(access, log), Log: log, Budget: &source.Budget{}, Out: deploy.New()}
+	return Env{Options: opt, Files: source.NewFiles(access, log), Log: log, Budget: &source.Budget{}, Out: deployment.New()}
 }

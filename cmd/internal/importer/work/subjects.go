@@ -10,8 +10,8 @@ import (
 
 // ComposeProject is a Compose project with the servers among its services.
 type ComposeProject struct {
-	Project *deploy.Project
-	Servers []*deploy.Machine
+	Project *deployment.Project
+	Servers []*deployment.Machine
 }
 
 // KubernetesResource is any Kubernetes resource.
@@ -21,40 +21,40 @@ type KubernetesResource struct{ Content *source.Tree }
 type StrimziKafka struct {
 	Resource      *source.Tree
 	Pools         []*source.Tree
-	Brokers       *deploy.Machine // stands for all of them
+	Brokers       *deployment.Machine // stands for all of them
 	WithZooKeeper bool
 }
 
 // KafkaChart is a release of Bitnami's chart for Kafka.
 type KafkaChart struct {
-	deploy.Release              // its values include the chart's defaults
-	User           *source.Tree // the user's values
-	Servers        []*deploy.Machine
-	Legacy         bool // the chart is older than version 24
-	Since32        bool
+	deployment.Release              // its values include the chart's defaults
+	User               *source.Tree // the user's values
+	Servers            []*deployment.Machine
+	Legacy             bool // the chart is older than version 24
+	Since32            bool
 }
 
 // RabbitMQChart is a release of Bitnami's chart for RabbitMQ.
 type RabbitMQChart struct {
 	User      *source.Tree // the user's values
-	Nodes     *deploy.Machine
+	Nodes     *deployment.Machine
 	Clustered bool   // the chart generates the settings for a cluster
 	OwnFile   string // the text that replaces the chart's rabbitmq.conf, if any
 }
 
 // ConfluentInventory are the servers of an inventory of Confluent's Ansible collection.
-type ConfluentInventory []*deploy.Machine
+type ConfluentInventory []*deployment.Machine
 
 // MSKCluster is a cluster of Amazon MSK.
 type MSKCluster struct {
-	Brokers       *deploy.Machine
+	Brokers       *deployment.Machine
 	Subnets       int          // 0 if that is not known
 	ExpressVolume *source.Tree // the size of the volumes that Express brokers are given
 }
 
 // ServerSetting is one setting of a server of RabbitMQ or RocketMQ.
 type ServerSetting struct {
-	Server    *deploy.Machine
+	Server    *deployment.Machine
 	Item      source.Item
 	Untrimmed bool // this version of the server keeps the blanks after a value
 }

@@ -32,12 +32,12 @@ type Settings struct{ Content source.File }
 
 // Services are containers in the form of Compose services.
 type Services struct {
-	Project *deploy.Project
+	Project *deployment.Project
 	Files   []*source.Tree // Compose files that add to the project
 }
 
 // Release is a Helm chart to install.
-type Release struct{ Release deploy.Release }
+type Release struct{ Release deployment.Release }
 
 // Chart is a folder with a chart that nothing installs. Its resources become those of the folder, for others to refer to.
 type Chart struct{ Folder string }
@@ -49,8 +49,8 @@ type Script struct{ Content source.File }
 type Commands struct {
 	Script  source.File
 	Calls   []*shell.Call
-	Host    *deploy.Container // has the files that earlier commands wrote
-	Folders []string          // in which the calls may run, relative to that of the script
+	Host    *deployment.Container // has the files that earlier commands wrote
+	Folders []string              // in which the calls may run, relative to that of the script
 }
 
 // Resources stands for all Kubernetes resources that were collected so far.

@@ -1,5 +1,5 @@
-// Package dist finds installed distributions of the brokers, and fetches pinned ones with Maven or micromamba.
-package dist
+// Package install finds installed distributions of the brokers, and fetches pinned ones with Maven or micromamba.
+package install
 
 import (
 	"os"

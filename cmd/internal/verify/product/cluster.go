@@ -26,7 +26,7 @@ type Cluster struct {
 	*Product
 	*Simulated
 	System *scenarios.System
-	Dist   dist.Distribution
+	Dist   install.Distribution
 	Dir    string
 
 	// Files are the contents of the generated files, by their paths within Dir.
@@ -58,7 +58,7 @@ type Server struct {
 }
 
 // NewCluster describes the real counterpart of a simulated cluster.
-func NewCluster(sys *scenarios.System, simulated *Simulated, d dist.Distribution, dir string) *Cluster {
+func NewCluster(sys *scenarios.System, simulated *Simulated, d install.Distribution, dir string) *Cluster {
 	c := &Cluster{Product: Of(sys.Model), Simulated: simulated, System: sys, Dist: d, Dir: dir, Files: map[string]string{}, Servers: map[string]*Server{}}
 	c.build(c)
 	return c

@@ -47,7 +47,7 @@ func (p *Product) Lines() []string {
 func (p *Product) Nearest(version string) string {
 	lines := p.Lines()
 	for _, line := range lines {
-		if models.CompareVersions(line, dist.Line(version)) >= 0 {
+		if models.CompareVersions(line, install.Line(version)) >= 0 {
 			return line
 		}
 	}

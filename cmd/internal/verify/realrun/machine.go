@@ -75,7 +75,7 @@ func Open(ctx context.Context, c *product.Cluster, opt Options) (*Sandbox, error
 		return nil, err
 	}
 	s := &Sandbox{ctx: ctx, box: box, hosts: map[int]string{}}
-	if err = install(ctx, c, dirs); err == nil {
+	if err = prepare(ctx, c, dirs); err == nil {
 		err = box.MountDisks()
 	}
 	if err == nil {
@@ -89,7 +89,7 @@ func Open(ctx context.Context, c *product.Cluster, opt Options) (*Sandbox, error
 	return s, nil
 }
 
-func install(ctx context.Context, c *product.Cluster, dirs []string) error {
+func prepare(ctx context.Context, c *product.Cluster, dirs []string) error {
 	for _, dir := range dirs {
 		if err := os.MkdirAll(dir, 0o755); err != nil {
 			return err
@@ -104,7 +104,7 @@ func install(ctx context.Context, c *product.Cluster, dirs []string) error {
 	if c.Compile == nil {
 		return nil
 	}
-	return dist.Exec(ctx, c.Dir, c.Compile[0], c.Compile[1:]...)
+	return install.Exec(ctx, c.Dir, c.Compile[0], c.Compile[1:]...)
 }
 
 // Close ends all processes.

@@ -97,7 +97,7 @@ var internalMetrics = regexp.MustCompile(`^(lost\.[a-z].*|violations|stranded|ca
 // check gives the history to the checker, and keeps what can be known from outside: outcomes, but no causes.
 func (r *run) check() {
 	sc, sys := r.scenario, r.spec.System
-	in := &verdict.Input{History: r.driver.History(), Warmup: sc.Warmup, Duration: sc.Duration, Ended: r.ended - r.origin,
+	in := &checker.Input{History: r.driver.History(), Warmup: sc.Warmup, Duration: sc.Duration, Ended: r.ended - r.origin,
 		OutageThreshold: sc.OutageThreshold, SLO: sc.SLO, Own: sys.Table.Metrics, InvalidTexts: r.out.Doubts, Unreachable: r.unreachable,
 		Unscanned: true}
 	res := &result.Result{Scenario: sc.Name, System: sys.Name, Model: sys.Model, Seed: sc.Seed, Digest: sc.Digest(sys.Name), TraceHash: report.RealRun,
@@ -110,7 +110,7 @@ func (r *run) check() {
 			r.out.Operations, res.Operations = append(r.out.Operations, op), append(res.Operations, op.Operation)
 		}
 	}
-	verdict.Judge(in).Fill(res)
+	checker.Judge(in).Fill(res)
 	impact.Record(res)
 	r.out.History = jepsen.Run{History: in.History, System: sys.Name, Seed: sc.Seed, Ended: in.Ended}
 	res.Losses, res.Anomalies = nil, nil
@@ -126,11 +126,11 @@ func (r *run) check() {
 	}
 }
 
-func (r *run) window(w *faults.Window) verdict.FaultWindow {
-	v := verdict.FaultWindow{Name: w.Name, Action: w.Action, Hosts: w.Hosts, From: w.From - r.origin, To: workload.Never, Touched: w.Touched,
+func (r *run) window(w *faults.Window) checker.FaultWindow {
+	v := checker.FaultWindow{Name: w.Name, Action: w.Action, Hosts: w.Hosts, From: w.From - r.origin, To: workload.Never, Touched: w.Touched,
 		TookHold: w.TookHold, Healed: w.Healed, Absorbed: w.Absorbed, Permanent: w.Permanent, Note: w.Text, NoteZH: w.TextZH}
 	if w.Operation {
-		v.Kind = verdict.Operation
+		v.Kind = checker.Operation
 	}
 	if w.To >= 0 {
 		v.To = w.To - r.origin

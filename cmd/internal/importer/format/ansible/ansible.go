@@ -168,7 +168,7 @@ func (p *ansibleProject) serverFiles() (n int) {
 // checkProducts names the roles and plays for a product of which no server was found, while those of another were.
 func (p *ansibleProject) checkProducts() {
 	for _, model := range source.SortedKeys(p.deploys) {
-		if !slices.ContainsFunc(p.r.Out.Machines, func(m *deploy.Machine) bool { return m.Model == model }) {
+		if !slices.ContainsFunc(p.r.Out.Machines, func(m *deployment.Machine) bool { return m.Model == model }) {
 			p.r.Log.Unread("", p.deploys[model], model, "no task that was read configures a server of this product, so it was left out")
 		}
 	}
@@ -461,7 +461,7 @@ func (p *ansibleProject) readHost(h *ansibleHost) {
 		p.r.Log.Assume("", t.At, "ansible_host", "the address is empty; the host is assumed to be reachable by its name")
 	}
 	if address := s.variable("ansible_host").Str(); !p.assumed && !source.Unset(address) && !source.PlaceholderHost.MatchString(address) &&
-		(net.ParseIP(address) != nil || !deploy.DottedNumber.MatchString(address)) {
+		(net.ParseIP(address) != nil || !deployment.DottedNumber.MatchString(address)) {
 		h.Address, h.Port = address, cmp.Or(h.vars.Str("ansible_port"), h.vars.Str("ansible_ssh_port"))
 	}
 	if h.last.ansibleProject != nil {
@@ -478,8 +478,8 @@ func (p *ansibleProject) readHost(h *ansibleHost) {
 	}
 	before := len(p.r.Out.Machines)
 	h.ReadServers(len(p.hosts) > 1)
-	found := slices.DeleteFunc(p.r.Out.Machines[before:], func(m *deploy.Machine) bool { // nothing shows that there are several nodes
-		return p.assumed && p.r.Options.Nodes == 0 && h != p.hosts[0] && m.Model == "rabbitmq" && m.Joins == deploy.JoinsNot && !p.r.Out.Joined
+	found := slices.DeleteFunc(p.r.Out.Machines[before:], func(m *deployment.Machine) bool { // nothing shows that there are several nodes
+		return p.assumed && p.r.Options.Nodes == 0 && h != p.hosts[0] && m.Model == "rabbitmq" && m.Joins == deployment.JoinsNot && !p.r.Out.Joined
 	})
 	for _, m := range found {
 		p.markAssumed(m)
@@ -488,7 +488,7 @@ func (p *ansibleProject) readHost(h *ansibleHost) {
 }
 
 // markAssumed marks the number of servers if there is no inventory.
-func (p *ansibleProject) markAssumed(m *deploy.Machine) {
+func (p *ansibleProject) markAssumed(m *deployment.Machine) {
 	if !p.assumed {
 		return
 	}
@@ -502,27 +502,27 @@ func (p *ansibleProject) markAssumed(m *deploy.Machine) {
 
 // groupMembers adds the hosts of groups such as kafka if no task was found to deploy them, as with a role from Galaxy.
 // Their settings are guessed from the names of their variables.
-func (p *ansibleProject) groupMembers(found []*deploy.Machine) {
+func (p *ansibleProject) groupMembers(found []*deployment.Machine) {
 	seen := map[[2]string]bool{}
 	for _, group := range source.SortedKeys(p.expected) {
 		kind := serverGroup.FindStringSubmatch(group)
 		if kind == nil {
 			continue
 		}
-		like, file := deploy.Machine{Model: "kafka", Role: "broker", Count: 1, Counted: true}, "server.properties"
+		like, file := deployment.Machine{Model: "kafka", Role: "broker", Count: 1, Counted: true}, "server.properties"
 		if kind[2] != "" {
 			like.Model, file = "rabbitmq", "rabbitmq.conf"
 		} else if kind[1] == "" {
 			like.Role = "zookeeper"
 		}
-		if slices.ContainsFunc(found, func(m *deploy.Machine) bool { return m.Role == like.Role }) || strings.Contains(group, "controller") ||
-			(len(found) > 0 && !slices.ContainsFunc(found, func(m *deploy.Machine) bool { return m.Model == like.Model })) {
+		if slices.ContainsFunc(found, func(m *deployment.Machine) bool { return m.Role == like.Role }) || strings.Contains(group, "controller") ||
+			(len(found) > 0 && !slices.ContainsFunc(found, func(m *deployment.Machine) bool { return m.Model == like.Model })) {
 			continue
 		}
 		for _, h := range p.expected[group] {
 			// The brokers may use ZooKeeper servers that another playbook deploys.
 			if p.chosen && h.concerns[like.Model].IsZero() &&
-				(like.Role == "broker" || !slices.ContainsFunc(p.r.Out.Machines, func(m *deploy.Machine) bool { return m.Model == like.Model })) {
+				(like.Role == "broker" || !slices.ContainsFunc(p.r.Out.Machines, func(m *deployment.Machine) bool { return m.Model == like.Model })) {
 				continue
 			}
 			m, s := like, h.last
@@ -540,7 +540,7 @@ func (p *ansibleProject) groupMembers(found []*deploy.Machine) {
 			if m.Role == "broker" {
 				s.checkDeclarations()
 				m.Items, m.Version = s.guessedSettings(m.Model), s.namedVersion(m.Model)
-				p.r.Out.Missing = append(p.r.Out.Missing, deploy.Missing{At: p.expected[group][0].At, File: file, Machine: &m})
+				p.r.Out.Missing = append(p.r.Out.Missing, deployment.Missing{At: p.expected[group][0].At, File: file, Machine: &m})
 			}
 		}
 	}

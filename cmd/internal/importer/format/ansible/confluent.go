@@ -75,7 +75,7 @@ func (r *Reader) cpAnsible(inv *ansibleProject, copied *source.Tree) {
 	replicas := min(len(brokers), all.Num(all.Num(3, "default_internal_replication_factor"), "kafka_broker_default_internal_replication_factor"))
 	defaults := strings.NewReplacer("$1", strconv.Itoa(replicas), "$2", strconv.Itoa(min(2, replicas))).Replace(p.Settings)
 	add := func(h *ansibleHost, role, group, roles string) {
-		m := &deploy.Machine{Model: "kafka", Role: role, Name: h.Name, Host: h.Name, Count: 1, Counted: true,
+		m := &deployment.Machine{Model: "kafka", Role: role, Name: h.Name, Host: h.Name, Count: 1, Counted: true,
 			Installed: role == "broker", Style: product.YamlStyle, At: h.At}
 		s := confluentHost{inv.scope()}
 		s.host = h

@@ -245,7 +245,7 @@ func (inv *inventory) hostsOfPlays(playbooks []*source.Tree) (n int) {
 		for _, play := range playbook.List {
 			if pattern := source.Words(play.Peek("hosts")); pattern == "" || jinja.IsTemplate(pattern) {
 				return len(inv.hosts)
-			} else if !deploy.Loopback(pattern) {
+			} else if !deployment.Loopback(pattern) {
 				n = max(n, len(inv.hostsOfPattern(pattern)))
 			}
 		}

@@ -187,7 +187,7 @@ func (t *task) copy() {
 			d = source.DocumentOf(f.Text, f.At)
 		}
 	}
-	if strings.HasSuffix(args.Str("dest"), "/") || (path.Ext(to) == "" && source.ConfigName.MatchString(from) && deploy.ConfigFolder.MatchString(to)) {
+	if strings.HasSuffix(args.Str("dest"), "/") || (path.Ext(to) == "" && source.ConfigName.MatchString(from) && deployment.ConfigFolder.MatchString(to)) {
 		to = path.Join(to, path.Base(from))
 	}
 	if d != nil {
@@ -353,7 +353,7 @@ func (t *task) container() {
 		return
 	}
 	service := source.Object(t.module.At, "container_name", args.Peek("name"), "environment",
-		deploy.VariableList(args.Peek("env")), "extra_hosts", args.Peek("etc_hosts"),
+		deployment.VariableList(args.Peek("env")), "extra_hosts", args.Peek("etc_hosts"),
 		"ports", cmp.Or(args.Peek("ports"), args.Peek("published_ports"), args.Peek("publish")), "volumes",
 		cmp.Or(args.Peek("volumes"), args.Peek("volume"), args.Peek("mounts")))
 	for _, name := range []string{"image", "hostname", "command", "entrypoint", "user", "env_file", "network_mode", "working_dir"} {
@@ -407,7 +407,7 @@ func (t *task) resources() {
 // release reads a release of Helm.
 func (t *task) release() {
 	args := revealAll(t.arguments(), t.module.At)
-	rel := deploy.Release{At: t.module.At, Hint: args.Str("name") + args.Str("release_name"), Version: args.Str("chart_version"),
+	rel := deployment.Release{At: t.module.At, Hint: args.Str("name") + args.Str("release_name"), Version: args.Str("chart_version"),
 		Chart: strings.TrimPrefix(args.Str("chart_repo_url")+"/"+args.Str("chart_ref"), "/")}
 	rel.Name, rel.Namespace = rel.Hint, args.Str("namespace")+args.Str("release_namespace")
 	for _, folder := range t.folders {
@@ -465,7 +465,7 @@ func (t *task) declare() {
 			definition = pairs
 		}
 		priority, _ := strconv.Atoi(args.Str("priority"))
-		known = t.r.images.AddPolicy(false, &deploy.Policy{Name: args.Str("name"), Pattern: args.Str("pattern"), Priority: priority, Vhost: vhost,
+		known = t.r.images.AddPolicy(false, &deployment.Policy{Name: args.Str("name"), Pattern: args.Str("pattern"), Priority: priority, Vhost: vhost,
 			ApplyTo: args.Str("apply_to"), At: t.module.At}, jinja.ArgumentText(definition))
 	case t.is("rabbitmq_queue"):
 		arguments := source.Replaced(args.Peek("arguments"), nil)
@@ -478,7 +478,7 @@ func (t *task) declare() {
 	case t.is("rabbitmq_exchange"):
 		t.r.Out.Definitions.SetExchange(args.Str("name"), args.Str("type")+args.Str("exchange_type"))
 	default:
-		t.r.Out.Definitions.Bindings = append(t.r.Out.Definitions.Bindings, deploy.Binding{Vhost: vhost,
+		t.r.Out.Definitions.Bindings = append(t.r.Out.Definitions.Bindings, deployment.Binding{Vhost: vhost,
 			Exchange: args.Str("name") + args.Str("source"), Queue: args.Str("destination") + args.Str("dest"), Key: args.Str("routing_key")})
 	}
 	if !known {

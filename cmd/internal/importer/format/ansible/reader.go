@@ -12,7 +12,7 @@ import (
 // Reader reads an Ansible project.
 type Reader struct {
 	work.Env
-	nearby    *discover.Finder
+	nearby    *nearby.Finder
 	images    *image.Reader
 	manifests *manifest.Store
 	hosts     *host.Reader
@@ -22,6 +22,6 @@ type Reader struct {
 }
 
 // New returns a Reader that works in env.
-func New(env work.Env, nearby *discover.Finder, images *image.Reader, manifests *manifest.Store, hosts *host.Reader) *Reader {
+func New(env work.Env, nearby *nearby.Finder, images *image.Reader, manifests *manifest.Store, hosts *host.Reader) *Reader {
 	return &Reader{Env: env, nearby: nearby, images: images, manifests: manifests, hosts: hosts}
 }

@@ -41,7 +41,7 @@ func (s scope) play(play *source.Tree) {
 	s.pattern, s.playHosts = pattern, s.hostsOfPattern(pattern)
 	switch {
 	case len(s.playHosts) > 0:
-	case deploy.Loopback(pattern):
+	case deployment.Loopback(pattern):
 		s.playHosts = s.hosts[:1] // its tasks may still create topics or Kubernetes resources
 	case s.assumed || strings.Contains(pattern, source.Opaque):
 		s.playHosts = s.hostsFor(pattern)
@@ -94,7 +94,7 @@ func (s scope) findRole(entry *source.Tree) string {
 		candidates = append(candidates, ".", "..")
 	}
 	// its scenarios test the role above
-	if slices.Contains(s.r.Files.Entries(base, "../.."), "molecule/") && (product.Name.MatchString(name) || deploy.UnresolvedName(name)) {
+	if slices.Contains(s.r.Files.Entries(base, "../.."), "molecule/") && (product.Name.MatchString(name) || deployment.UnresolvedName(name)) {
 		candidates = append(candidates, "../..")
 	}
 	for _, folder := range candidates {
@@ -136,7 +136,7 @@ func (s scope) roleEntry(hosts []*ansibleHost, entry *source.Tree, tasks string)
 				h.facts = source.Replaced(h.facts, source.Replaced(entry, entry.Peek("vars")))
 			}
 			s.r.Log.Unread(product.Name.FindString(name), entry.At, source.Short(name), "the role is not among the files, so what it configures is not known")
-		} else if deploy.UnresolvedName(name) {
+		} else if deployment.UnresolvedName(name) {
 			s.r.Log.Unread("", entry.At, "role", "the role is not among the files, so what it configures is not known")
 		}
 		return
@@ -292,7 +292,7 @@ type onceTask struct {
 // control machine counts for every host, because later tasks copy it there.
 func (s *scope) chooseHost(t *source.Tree) bool {
 	target := s.resolved(cmp.Or(s.delegate, &source.Tree{})).Str()
-	if (target != "" && deploy.Loopback(target)) || t.Has("local_action") {
+	if (target != "" && deployment.Loopback(target)) || t.Has("local_action") {
 		return true
 	}
 	if id := (onceTask{t.At, s.pattern}); s.once && !s.serial {

@@ -96,7 +96,7 @@ func (s scope) builtinVariable(name string) *source.Tree {
 	case "ansible_ssh_host":
 		return s.variable("ansible_host")
 	case "inventory_hostname_short", "ansible_hostname":
-		return jinja.TextOf(deploy.ShortHost(h.Name))
+		return jinja.TextOf(deployment.ShortHost(h.Name))
 	case "group_names":
 		return jinja.TextList(slices.DeleteFunc(slices.Clone(h.groups), func(name string) bool { return name == "all" }))
 	case "play_hosts", "ansible_play_hosts", "ansible_play_hosts_all", "ansible_play_batch":

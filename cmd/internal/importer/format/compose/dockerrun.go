@@ -31,7 +31,7 @@ func (r *Reader) ReadScript(f source.File, plain []source.File) {
 	h := r.hosts.HostWith(r.images.EvaluateScript(f))
 	c := h.Container
 	h.ReadContainers()
-	if len(plain) == 0 && !slices.ContainsFunc(r.Out.Machines, func(m *deploy.Machine) bool { return !m.Loose }) { // it may install a server
+	if len(plain) == 0 && !slices.ContainsFunc(r.Out.Machines, func(m *deployment.Machine) bool { return !m.Loose }) { // it may install a server
 		r.readInstalled(f, before, h)
 	}
 	if len(r.Out.Machines) == 0 && len(image.RunServices(c.Trace)) > 0 {
@@ -56,8 +56,8 @@ func (r *Reader) readInstalled(f source.File, before int, h *host.Host) {
 	for _, start := range h.Starts() {
 		model, role := host.ServerOf(start)
 		configured := h.Shell(nil, f.At).Find(h.FileOf(start)) != nil || (start.Name == "rabbitmq-server" && len(h.Written()) > 0) ||
-			(role == "zookeeper" && slices.ContainsFunc(h.Written(), func(f deploy.Mount) bool { return path.Base(f.Target) == "zoo.cfg" }))
-		if slices.ContainsFunc(r.Out.Machines[:before], func(m *deploy.Machine) bool { return m.Model == model && m.Role == role }) {
+			(role == "zookeeper" && slices.ContainsFunc(h.Written(), func(f deployment.Mount) bool { return path.Base(f.Target) == "zoo.cfg" }))
+		if slices.ContainsFunc(r.Out.Machines[:before], func(m *deployment.Machine) bool { return m.Model == model && m.Role == role }) {
 			if configured {
 				r.Log.Unread(model, start.At, start.Name, "another script starts such a server, so this one was not read; pass the files that the scripts write")
 			}
@@ -143,9 +143,9 @@ func (r *Reader) ComposeScript(f source.File) {
 	}
 	probe := r.trial()
 	h := probe.images.EvaluateScript(f)
-	if written := slices.DeleteFunc(h.Written(), func(m deploy.Mount) bool { return !host.IsComposeFile(m) }); len(written) > 0 {
+	if written := slices.DeleteFunc(h.Written(), func(m deployment.Mount) bool { return !host.IsComposeFile(m) }); len(written) > 0 {
 		r.ComposeFiles = slices.DeleteFunc(r.ComposeFiles, func(t *source.Tree) bool {
-			replaced := slices.ContainsFunc(written, func(m deploy.Mount) bool { return path.Base(m.Target) == filepath.Base(t.At.File) })
+			replaced := slices.ContainsFunc(written, func(m deployment.Mount) bool { return path.Base(m.Target) == filepath.Base(t.At.File) })
 			if replaced {
 				r.Log.Warn(t.At, "", "%s writes this file, so it was read as the script writes it", source.Short(f.At.File))
 			}
@@ -153,7 +153,7 @@ func (r *Reader) ComposeScript(f source.File) {
 		})
 		return
 	}
-	r.execs = append(r.execs, slices.DeleteFunc(slices.Clone(h.Trace.Calls), func(c *shell.Call) bool { return !c.Remote || deploy.Understood(c) })...)
+	r.execs = append(r.execs, slices.DeleteFunc(slices.Clone(h.Trace.Calls), func(c *shell.Call) bool { return !c.Remote || deployment.Understood(c) })...)
 	i := slices.IndexFunc(h.Trace.Calls, (*shell.Call).StartsProject)
 	if i < 0 {
 		return
@@ -181,8 +181,8 @@ func (r *Reader) ComposeScript(f source.File) {
 }
 
 // pathOf returns the path on the script's host of a file that a service names.
-func pathOf(p *deploy.Project, name string) string {
-	name = deploy.PlaceholderText.ReplaceAllString(name, "")
+func pathOf(p *deployment.Project, name string) string {
+	name = deployment.PlaceholderText.ReplaceAllString(name, "")
 	if path.IsAbs(name) {
 		return path.Clean(name)
 	}
@@ -190,7 +190,7 @@ func pathOf(p *deploy.Project, name string) string {
 }
 
 // writtenFiles gives the mounts of a container the files that the script which starts it has written.
-func writtenFiles(p *deploy.Project, c, script *deploy.Container) {
+func writtenFiles(p *deployment.Project, c, script *deployment.Container) {
 	if script == nil {
 		return
 	}
@@ -215,16 +215,16 @@ func (r *Reader) ReadDockerfile(f source.File) {
 	if im == nil {
 		return
 	}
-	c, before := &deploy.Container{Name: filepath.Base(f.At.File), At: f.At, Builds: true}, len(r.Out.Machines)
+	c, before := &deployment.Container{Name: filepath.Base(f.At.File), At: f.At, Builds: true}, len(r.Out.Machines)
 	im.Apply(c)
 	if source.Unset(c.Image.Str()) { // an argument names the base, so only the folder tells the product
-		c.Name = cmp.Or(product.Name.FindString(discover.DockerfileName(filepath.ToSlash(f.At.File))), c.Name)
+		c.Name = cmp.Or(product.Name.FindString(nearby.DockerfileName(filepath.ToSlash(f.At.File))), c.Name)
 	}
 	r.images.ReadContainer(c)
 	if len(r.Out.Machines) == before {
 		r.Log.Warn(f.At, "", "no other file uses this Dockerfile, and no server was recognized in its base image or its command")
 	}
 	for _, m := range r.Out.Machines[before:] {
-		m.Disk, m.Contained, m.Loose, m.Counted = deploy.DiskUnknown, false, true, false
+		m.Disk, m.Contained, m.Loose, m.Counted = deployment.DiskUnknown, false, true, false
 	}
 }

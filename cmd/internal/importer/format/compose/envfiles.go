@@ -26,7 +26,7 @@ var (
 var clusterKeys = strings.Fields("image build command entrypoint environment env_file volumes deploy scale hostname cpus mem_limit")
 
 // listReferences returns the variables to which a part of a Compose file refers.
-func listReferences(p *deploy.Project, part *source.Tree) (names []string) {
+func listReferences(p *deployment.Project, part *source.Tree) (names []string) {
 	part.Walk(func(t *source.Tree) {
 		names = append(names, p.References[source.Place{File: t.At.File, Line: t.At.Line}]...)
 	})
@@ -34,7 +34,7 @@ func listReferences(p *deploy.Project, part *source.Tree) (names []string) {
 }
 
 // listVariables returns the variables to which the clusterKeys of a service refer.
-func listVariables(p *deploy.Project, service *source.Tree) (names []string) {
+func listVariables(p *deployment.Project, service *source.Tree) (names []string) {
 	for _, key := range clusterKeys {
 		names = append(names, listReferences(p, service.Peek(key))...)
 	}
@@ -42,7 +42,7 @@ func listVariables(p *deploy.Project, service *source.Tree) (names []string) {
 }
 
 // readAndTrace reads a container, and notes the variables on which its servers, topics, queues and client settings depend.
-func (r *Reader) readAndTrace(p *deploy.Project, c *deploy.Container) {
+func (r *Reader) readAndTrace(p *deployment.Project, c *deployment.Container) {
 	parts, settings := r.Out.CountParts(), len(r.native.ApplicationVariables)
 	r.images.ReadContainer(c)
 	r.native.SpringVariables(c.Env)
@@ -69,7 +69,7 @@ func (r *Reader) listChosen() source.Items {
 
 // accountForEnvFiles names the files for --env-file that set what the cluster uses. One that sets the same variables as a given file
 // is an alternative, which the user has decided against.
-func (r *Reader) accountForEnvFiles(p *deploy.Project) {
+func (r *Reader) accountForEnvFiles(p *deployment.Project) {
 	defer r.Files.Searching()()
 	used := slices.Concat(p.Used, listReferences(p, p.Volumes), listReferences(p, p.Name), []string{"COMPOSE_PROJECT_NAME", "COMPOSE_PROFILES"})
 	chosen := r.listChosen()
@@ -86,6 +86,6 @@ func (r *Reader) accountForEnvFiles(p *deploy.Project) {
 				parts = append(parts, it.At)
 			}
 		}
-		r.Log.UnreadParts("", parts, "", discover.UnreadVariables, p.At.File)
+		r.Log.UnreadParts("", parts, "", nearby.UnreadVariables, p.At.File)
 	}
 }

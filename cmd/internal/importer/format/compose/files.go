@@ -53,15 +53,15 @@ func servicesOf(file *source.Tree) *source.Tree {
 
 // Projects merges Compose files in their order, as docker compose -f A -f B does. Files that describe different hosts
 // with the same service names stay apart.
-func (r *Reader) Projects(files []*source.Tree) []*deploy.Project {
+func (r *Reader) Projects(files []*source.Tree) []*deployment.Project {
 	if len(files) == 1 {
 		files = r.withOverride(files[0])
 	}
-	var out []*deploy.Project
+	var out []*deployment.Project
 	perHost := publishTwice(files)
 	for _, file := range files {
 		if len(out) == 0 || otherHost(out[len(out)-1], file) || (perHost && !isPartial(file)) {
-			p := deploy.NewProject(file.At)
+			p := deployment.NewProject(file.At)
 			p.Env, p.EnvFile = r.projectVariables(file.At)
 			out = append(out, p)
 		}
@@ -81,7 +81,7 @@ func (r *Reader) withOverride(file *source.Tree) []*source.Tree {
 		}
 		return nil
 	}
-	if discover.DefaultComposeName.MatchString(filepath.Base(file.At.File)) {
+	if nearby.DefaultComposeName.MatchString(filepath.Base(file.At.File)) {
 		return append([]*source.Tree{file}, first(".override")...)
 	}
 	if !isPartial(file) {
@@ -107,7 +107,7 @@ func publishTwice(files []*source.Tree) bool {
 	for _, file := range files {
 		for _, s := range servicesOf(file).Pairs() {
 			for _, port := range s.Value.Peek("ports").Texts() {
-				m := deploy.PublishedPort.FindStringSubmatch(port)
+				m := deployment.PublishedPort.FindStringSubmatch(port)
 				if m == nil || !image.BrokerPort.MatchString(m[3]) {
 					continue
 				}
@@ -124,10 +124,10 @@ func publishTwice(files []*source.Tree) bool {
 var identityVariable = lazyregexp.New(`(BROKER|NODE|MY|SERVER)_ID=|NODE_?NAME=`)
 
 // otherHost says that a file defines one of the project's services again in full, for another host.
-func otherHost(p *deploy.Project, file *source.Tree) bool {
+func otherHost(p *deployment.Project, file *source.Tree) bool {
 	identity := func(service *source.Tree) string {
 		out := service.Str("hostname") + " " + service.Str("container_name")
-		for _, line := range deploy.VariableList(service.Get("environment")).Items() {
+		for _, line := range deployment.VariableList(service.Get("environment")).Items() {
 			if identityVariable.MatchString(line.Text) {
 				out += " " + line.Text
 			}
@@ -158,7 +158,7 @@ func (r *Reader) projectVariables(at source.Place) (env map[string]string, examp
 }
 
 // addFile merges a file, after those that it includes, into the project.
-func (r *Reader) addFile(p *deploy.Project, file *source.Tree, depth int) {
+func (r *Reader) addFile(p *deployment.Project, file *source.Tree, depth int) {
 	interpolate(p, file, r.Budget)
 	for _, entry := range file.Items("include") {
 		for _, name := range append(entry.Scalars(), entry.Get("path").Scalars()...) {
@@ -230,9 +230,9 @@ func (r *Reader) composeFile(name *source.Tree, by string) *source.Tree {
 }
 
 // extended returns a service merged with the one that it extends, in this file or in another.
-func (r *Reader) extended(p *deploy.Project, file, service *source.Tree, depth int) *source.Tree {
+func (r *Reader) extended(p *deployment.Project, file, service *source.Tree, depth int) *source.Tree {
 	if env := service.Get("environment"); env != nil && env.Kind == source.Mapping {
-		service.Set(source.Key{Name: "environment", At: env.At, Value: deploy.VariableList(env)})
+		service.Set(source.Key{Name: "environment", At: env.At, Value: deployment.VariableList(env)})
 	}
 	from := service.Get("extends")
 	if from == nil {
@@ -333,7 +333,7 @@ func placed(value any, sources ...*source.Tree) *source.Tree {
 }
 
 // interpolate replaces the variables of a file, and notes the lines that refer to them.
-func interpolate(p *deploy.Project, file *source.Tree, b *source.Budget) {
+func interpolate(p *deployment.Project, file *source.Tree, b *source.Budget) {
 	file.Walk(func(t *source.Tree) {
 		for _, reference := range native.ReferencedName.FindAllStringSubmatch(t.Text, -1) {
 			p.Refer(t.At, reference[1])
@@ -346,7 +346,7 @@ func interpolate(p *deploy.Project, file *source.Tree, b *source.Budget) {
 }
 
 // usesVariables says that the project's variables fill in a part of a service that is read.
-func usesVariables(p *deploy.Project, service *source.Tree) bool {
+func usesVariables(p *deployment.Project, service *source.Tree) bool {
 	return slices.ContainsFunc(listVariables(p, service), func(name string) bool {
 		_, set := p.Env[name]
 		return set

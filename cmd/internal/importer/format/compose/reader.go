@@ -15,7 +15,7 @@ import (
 // Reader reads Compose files, scripts and Dockerfiles.
 type Reader struct {
 	work.Env
-	nearby *discover.Finder
+	nearby *nearby.Finder
 	native *native.Reader
 	images *image.Reader
 	hosts  *host.Reader
@@ -24,11 +24,11 @@ type Reader struct {
 	ComposeFiles []*source.Tree
 	Variables    source.Items                   // of .env files on the command line
 	execs        []*shell.Call                  // the programs that a script runs in the containers of the Compose files
-	composeHost  *deploy.Container              // has the files that a script writes before it starts the Compose files
+	composeHost  *deployment.Container          // has the files that a script writes before it starts the Compose files
 	overriding   map[source.Place][]*shell.Call // by given file of settings, the commands that start Kafka with it and --override
 }
 
 // New returns a Reader that works in env.
-func New(env work.Env, nearby *discover.Finder, native *native.Reader, images *image.Reader, hosts *host.Reader, trial func() *Reader) *Reader {
+func New(env work.Env, nearby *nearby.Finder, native *native.Reader, images *image.Reader, hosts *host.Reader, trial func() *Reader) *Reader {
 	return &Reader{Env: env, nearby: nearby, native: native, images: images, hosts: hosts, trial: trial, overriding: map[source.Place][]*shell.Call{}}
 }

@@ -31,7 +31,7 @@ func (r *Reader) CallersFirst(scripts []source.File) []source.File {
 
 // accountForInputs names the inputs that the script used. servers are those that it starts. If it starts one Kafka
 // server of a kind and its id is not known, it is written to run once for each server.
-func (r *Reader) accountForInputs(h *host.Host, servers []*deploy.Machine) {
+func (r *Reader) accountForInputs(h *host.Host, servers []*deployment.Machine) {
 	for _, it := range h.Inputs {
 		if h.Trace.Variables[it.Name] && len(servers) > 0 && image.WorthNaming(it.Name) {
 			r.Log.Assume("", it.At, "$"+it.Name,
@@ -39,8 +39,8 @@ func (r *Reader) accountForInputs(h *host.Host, servers []*deploy.Machine) {
 		}
 	}
 	for _, m := range servers {
-		alone := !slices.ContainsFunc(servers, func(o *deploy.Machine) bool { return o != m && o.Role == m.Role })
-		if alone && m.Model == "kafka" && m.Contained && (source.Unset(deploy.BrokerID(m)) || (m.Role == "zookeeper" && source.Unset(m.Name+m.Items.Get("myid")))) {
+		alone := !slices.ContainsFunc(servers, func(o *deployment.Machine) bool { return o != m && o.Role == m.Role })
+		if alone && m.Model == "kafka" && m.Contained && (source.Unset(deployment.BrokerID(m)) || (m.Role == "zookeeper" && source.Unset(m.Name+m.Items.Get("myid")))) {
 			m.Count, m.Network, m.Store, m.CountFrom, m.CountWhy = 3, nil, "", source.Assumed, i18n.T("assumed")
 			if m.Role == "broker" {
 				m.Count, m.CountWhy = cmp.Or(r.Options.Nodes, m.Count), i18n.T("assumed; set the number with --nodes")

@@ -19,7 +19,7 @@ import (
 )
 
 // Read reads the services of a Compose project.
-func (r *Reader) Read(p *deploy.Project) {
+func (r *Reader) Read(p *deployment.Project) {
 	before := len(r.Out.Machines)
 	r.readServices(p)
 	if len(r.Out.Machines) == before {
@@ -30,9 +30,9 @@ func (r *Reader) Read(p *deploy.Project) {
 	r.Work.Check(work.ComposeProject{Project: p, Servers: r.Out.Machines[before:]})
 }
 
-func (r *Reader) readServices(p *deploy.Project) {
+func (r *Reader) readServices(p *deployment.Project) {
 	noteAliases(p)
-	containers, built, users := map[string]*deploy.Container{}, map[string]*deploy.Image{}, map[string]int{}
+	containers, built, users := map[string]*deployment.Container{}, map[string]*deployment.Image{}, map[string]int{}
 	for _, s := range p.Services.Pairs() {
 		c := r.service(p, s)
 		containers[s.Name] = c
@@ -78,7 +78,7 @@ func (r *Reader) readServices(p *deploy.Project) {
 }
 
 // noteAliases notes the names that links give to services.
-func noteAliases(p *deploy.Project) {
+func noteAliases(p *deployment.Project) {
 	for _, s := range p.Services.Pairs() {
 		for _, entry := range s.Value.Get("links").Texts() {
 			if name, alias, _ := strings.Cut(entry, ":"); alias != "" && name != "" {
@@ -89,7 +89,7 @@ func noteAliases(p *deploy.Project) {
 }
 
 // markJobs marks the containers for whose end another one waits.
-func markJobs(p *deploy.Project, containers map[string]*deploy.Container) {
+func markJobs(p *deployment.Project, containers map[string]*deployment.Container) {
 	for _, s := range p.Services.Pairs() {
 		for _, k := range s.Value.Peek("depends_on").Pairs() {
 			if c := containers[k.Name]; c != nil && k.Value.Str("condition") == "service_completed_successfully" {
@@ -100,11 +100,11 @@ func markJobs(p *deploy.Project, containers map[string]*deploy.Container) {
 }
 
 // findCommonFiles marks the files of variables that services with different images use.
-func findCommonFiles(containers map[string]*deploy.Container) {
+func findCommonFiles(containers map[string]*deployment.Container) {
 	images := map[string][]string{} // by file
 	for _, c := range containers {
 		for _, file := range c.EnvFiles {
-			images[file] = append(images[file], c.Image.Str()+" "+cmp.Or(c.Built, &deploy.Image{}).File)
+			images[file] = append(images[file], c.Image.Str()+" "+cmp.Or(c.Built, &deployment.Image{}).File)
 		}
 	}
 	for _, c := range containers {
@@ -114,8 +114,8 @@ func findCommonFiles(containers map[string]*deploy.Container) {
 
 // findWriters treats a service with a command as an init container of those that mount one of its named volumes as
 // their configuration folder.
-func findWriters(p *deploy.Project, containers map[string]*deploy.Container) {
-	writers := map[string]*deploy.Container{} // by volume
+func findWriters(p *deployment.Project, containers map[string]*deployment.Container) {
+	writers := map[string]*deployment.Container{} // by volume
 	for _, s := range p.Services.Pairs() {
 		c := containers[s.Name]
 		for _, m := range c.Mounts {
@@ -127,7 +127,7 @@ func findWriters(p *deploy.Project, containers map[string]*deploy.Container) {
 	for _, s := range p.Services.Pairs() {
 		c := containers[s.Name]
 		for _, m := range c.Mounts {
-			if w := writers[m.Volume]; w != nil && w != c && len(w.Inits) == 0 && deploy.ConfigFolder.MatchString(m.Target) && c.Definition.Has("depends_on") {
+			if w := writers[m.Volume]; w != nil && w != c && len(w.Inits) == 0 && deployment.ConfigFolder.MatchString(m.Target) && c.Definition.Has("depends_on") {
 				c.Inits = append(c.Inits, w)
 			}
 		}
@@ -141,7 +141,7 @@ func enabled(profiles, active []string) bool {
 
 // activeProfiles returns the profiles that --profile or COMPOSE_PROFILES names. If there are none and every broker
 // needs one, it returns the profile of the first broker.
-func (r *Reader) activeProfiles(p *deploy.Project, containers map[string]*deploy.Container) []string {
+func (r *Reader) activeProfiles(p *deployment.Project, containers map[string]*deployment.Container) []string {
 	if len(r.Options.Profiles) > 0 {
 		return r.Options.Profiles
 	}
@@ -167,9 +167,9 @@ func (r *Reader) activeProfiles(p *deploy.Project, containers map[string]*deploy
 }
 
 // service describes the container of a service.
-func (r *Reader) service(p *deploy.Project, s source.Key) *deploy.Container {
+func (r *Reader) service(p *deployment.Project, s source.Key) *deployment.Container {
 	t := s.Value
-	c := &deploy.Container{Name: s.Name, At: s.At, Image: t.Get("image"), User: t.Str("user"), Ports: source.Words(t.Get("ports")),
+	c := &deployment.Container{Name: s.Name, At: s.At, Image: t.Get("image"), User: t.Str("user"), Ports: source.Words(t.Get("ports")),
 		Hosts: []string{s.Name, dnsName(t.Str("hostname")), t.Str("container_name")}, Linked: t.Has("links"),
 		Hostname: t.Str("hostname"),
 		Dir:      t.Str("working_dir"), Definition: t,
@@ -177,7 +177,7 @@ func (r *Reader) service(p *deploy.Project, s source.Key) *deploy.Container {
 	c.Entrypoint, c.Command = r.composeCommand(c, t.Get("entrypoint")), r.composeCommand(c, t.Get("command"))
 	connect(p, c, t)
 	c.Resources.Memory, _ = source.BytesOf(cmp.Or(t.Str("mem_limit"), t.Str("deploy", "resources", "limits", "memory")))
-	c.Resources.MilliCPU = deploy.MilliCPUs(cmp.Or(t.Str("cpus"), t.Str("deploy", "resources", "limits", "cpus")))
+	c.Resources.MilliCPU = deployment.MilliCPUs(cmp.Or(t.Str("cpus"), t.Str("deploy", "resources", "limits", "cpus")))
 	for _, hook := range t.Items("post_start") {
 		c.Hooks = append(c.Hooks, shell.CommandOf(hook.Get("command")))
 	}
@@ -201,7 +201,7 @@ func (r *Reader) service(p *deploy.Project, s source.Key) *deploy.Container {
 	}
 	for _, call := range r.execs {
 		if m := c.MountAt(call.Path); m != nil && m.Source != "" &&
-			slices.ContainsFunc(call.Into, func(name string) bool { return deploy.AnswersTo(c.Hosts, name) }) {
+			slices.ContainsFunc(call.Into, func(name string) bool { return deployment.AnswersTo(c.Hosts, name) }) {
 			c.Execs, r.Files.Used[call.At] = append(c.Execs, append([]shell.Word{{Text: call.Path, At: call.At}}, call.Args...)), true
 		}
 	}
@@ -212,7 +212,7 @@ func (r *Reader) service(p *deploy.Project, s source.Key) *deploy.Container {
 }
 
 // readEnvFiles adds the variables of env_file.
-func (r *Reader) readEnvFiles(p *deploy.Project, t *source.Tree, c *deploy.Container) {
+func (r *Reader) readEnvFiles(p *deployment.Project, t *source.Tree, c *deployment.Container) {
 	files := t.Items("env_file")
 	if len(files) == 0 {
 		files = t.Get("env_file").Scalars()
@@ -240,13 +240,13 @@ func (r *Reader) readEnvFiles(p *deploy.Project, t *source.Tree, c *deploy.Conta
 				}
 			}
 		} else if f.Str("required") != "false" {
-			c.Absent = append(c.Absent, deploy.Missing{At: f.At, File: name})
+			c.Absent = append(c.Absent, deployment.Missing{At: f.At, File: name})
 		}
 	}
 }
 
 // readEnvironment adds the variables of environment.
-func readEnvironment(p *deploy.Project, t *source.Tree, c *deploy.Container) {
+func readEnvironment(p *deployment.Project, t *source.Tree, c *deployment.Container) {
 	for _, line := range t.Items("environment") {
 		name, value, set := strings.Cut(line.Text, "=")
 		if written, _, colon := strings.Cut(name, ":"); colon || line.Kind == source.Mapping || name != strings.TrimSpace(name) {
@@ -265,13 +265,13 @@ func readEnvironment(p *deploy.Project, t *source.Tree, c *deploy.Container) {
 }
 
 // addMounts adds the volumes, configs and secrets of a service.
-func addMounts(p *deploy.Project, t *source.Tree, c *deploy.Container) {
+func addMounts(p *deployment.Project, t *source.Tree, c *deployment.Container) {
 	for _, v := range t.Items("volumes") {
 		c.Mounts = append(c.Mounts, p.Volume(v, c.Network.Placed))
 	}
 	for _, v := range t.Get("tmpfs").Scalars() {
 		target, _, _ := strings.Cut(v.Text, ":")
-		c.Mounts = append(c.Mounts, deploy.Mount{Target: path.Clean(target), At: v.At})
+		c.Mounts = append(c.Mounts, deployment.Mount{Target: path.Clean(target), At: v.At})
 	}
 	for _, v := range t.Items("configs") {
 		c.Mounts = append(c.Mounts, configMount(v, "/", p.Configs))
@@ -284,7 +284,7 @@ func addMounts(p *deploy.Project, t *source.Tree, c *deploy.Container) {
 }
 
 // readBuild applies the Dockerfile of a service.
-func (r *Reader) readBuild(s source.Key, t *source.Tree, c *deploy.Container) {
+func (r *Reader) readBuild(s source.Key, t *source.Tree, c *deployment.Container) {
 	b := image.BuildOf(t)
 	if source.Unset(b.Context) && !product.Companion.MatchString(s.Name) && !r.Files.Exists(b.At, b.File) {
 		if file := r.nearby.Namesake(b.At, path.Base(b.File), product.Name.FindString(s.Name)); file != "" {
@@ -295,14 +295,14 @@ func (r *Reader) readBuild(s source.Key, t *source.Tree, c *deploy.Container) {
 	if im := r.images.Dockerfile(b); im != nil {
 		im.Apply(c)
 	} else {
-		c.Absent = append(c.Absent, deploy.Missing{At: b.At, File: b.File})
+		c.Absent = append(c.Absent, deployment.Missing{At: b.At, File: b.File})
 	}
 	c.Builds = true
 }
 
 // composeCommand returns the words of a command or an entrypoint. Compose starts no shell, and ends a text at the first
 // operator outside of quotation marks.
-func (r *Reader) composeCommand(c *deploy.Container, t *source.Tree) []shell.Word {
+func (r *Reader) composeCommand(c *deployment.Container, t *source.Tree) []shell.Word {
 	if t != nil && !r.Log.Admits(source.Code, t.Text, t.From) {
 		return nil
 	}
@@ -326,9 +326,9 @@ func (r *Reader) composeCommand(c *deploy.Container, t *source.Tree) []shell.Wor
 }
 
 // configMount reads an entry of configs: or secrets:.
-func configMount(v *source.Tree, folder string, defined *source.Tree) deploy.Mount {
+func configMount(v *source.Tree, folder string, defined *source.Tree) deployment.Mount {
 	name := v.Str() + v.Str("source")
-	m := deploy.Mount{Target: cmp.Or(v.Str("target"), name), At: v.At, Source: name, Files: map[string]*source.Tree{}}
+	m := deployment.Mount{Target: cmp.Or(v.Str("target"), name), At: v.At, Source: name, Files: map[string]*source.Tree{}}
 	if !path.IsAbs(m.Target) {
 		m.Target = path.Join(folder, m.Target)
 	}
@@ -341,15 +341,15 @@ func configMount(v *source.Tree, folder string, defined *source.Tree) deploy.Mou
 }
 
 // connect gives a container its names, ports and network namespace.
-func connect(p *deploy.Project, c *deploy.Container, t *source.Tree) {
-	n := &deploy.Network{Project: p, Namespace: "service:" + c.Name, Published: map[string]string{}, PortsAt: t.PlaceOf("ports"),
+func connect(p *deployment.Project, c *deployment.Container, t *source.Tree) {
+	n := &deployment.Network{Project: p, Namespace: "service:" + c.Name, Published: map[string]string{}, PortsAt: t.PlaceOf("ports"),
 		Swarm: t.Has("deploy", "placement") || t.Has("deploy", "mode"),
 		Extra: map[string]string{}, Placed: source.Words(t.Get("deploy", "placement", "constraints"))}
-	if mode := cmp.Or(t.Str("network_mode"), t.Str("net")); mode == deploy.HostNamespace || strings.Contains(mode, ":") {
+	if mode := cmp.Or(t.Str("network_mode"), t.Str("net")); mode == deployment.HostNamespace || strings.Contains(mode, ":") {
 		n.Namespace = strings.Replace(mode, "container:", "service:", 1)
 		p.Shared[n.Namespace] = true
 	}
-	n.NoDNS = p.Script == nil && slices.Contains([]string{deploy.HostNamespace, "bridge", "none"}, t.Str("network_mode")) && !t.Has("links") && !t.Has("dns")
+	n.NoDNS = p.Script == nil && slices.Contains([]string{deployment.HostNamespace, "bridge", "none"}, t.Str("network_mode")) && !t.Has("links") && !t.Has("dns")
 	if p.Script == nil && !t.Has("network_mode") && !t.Has("net") {
 		for _, k := range t.Pairs("networks") {
 			n.Networks = append(n.Networks, k.Name)
@@ -366,7 +366,7 @@ func connect(p *deploy.Project, c *deploy.Container, t *source.Tree) {
 	}
 	c.Hosts = slices.Concat(c.Hosts, p.Aliases[c.Name], p.Aliases[t.Str("container_name")])
 	publishPorts(p, t, n)
-	for _, entry := range deploy.VariableList(t.Get("extra_hosts")).Texts() {
+	for _, entry := range deployment.VariableList(t.Get("extra_hosts")).Texts() {
 		name, address, _ := strings.Cut(strings.Replace(entry, "=", ":", 1), ":")
 		n.Extra[strings.TrimSpace(name)] = strings.TrimSpace(address)
 	}
@@ -377,10 +377,10 @@ func connect(p *deploy.Project, c *deploy.Container, t *source.Tree) {
 }
 
 // publishPorts notes the ports that a service publishes.
-func publishPorts(p *deploy.Project, t *source.Tree, n *deploy.Network) {
+func publishPorts(p *deployment.Project, t *source.Tree, n *deployment.Network) {
 	for _, port := range t.Items("ports") {
-		if m := deploy.PublishedPort.FindStringSubmatch(cmp.Or(port.Str(), port.Str("published")+":"+port.Str("target"))); m != nil &&
-			n.Namespace != deploy.HostNamespace {
+		if m := deployment.PublishedPort.FindStringSubmatch(cmp.Or(port.Str(), port.Str("published")+":"+port.Str("target"))); m != nil &&
+			n.Namespace != deployment.HostNamespace {
 			n.Published[m[2]] = m[3]
 			p.OwnAddresses = p.OwnAddresses || !slices.Contains([]string{"", "0.0.0.0", "127.0.0.1"}, m[1]+port.Str("host_ip"))
 		} else {

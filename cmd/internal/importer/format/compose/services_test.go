@@ -38,7 +38,7 @@ func TestComposeAgreesWithItsLoader(t *testing.T) {
 		data, err := os.ReadFile(name)
 		require.NoError(t, err)
 		env := work.NewEnv(work.Options{}, source.Access{Open: os.ReadFile})
-		nearby := discover.New(env)
+		nearby := nearby.New(env)
 		own := native.New(env)
 		r := New(env, nearby, own, image.New(env, nearby, own, nil), nil, nil)
 		files := source.Only(r.Log.ReadYAML(string(data), source.Place{File: name, Line: 1, Col: 1}), IsCompose)
@@ -67,7 +67,7 @@ func loadProject(t *testing.T, name string) (*types.Project, error) {
 	env, _ := dotenv.Read(filepath.Join(folder, ".env")) // most projects have none
 	files := []string{name}
 	for _, override := range []string{"docker-compose.override.yml", "compose.override.yaml"} {
-		if _, err := os.Stat(filepath.Join(folder, override)); err == nil && discover.DefaultComposeName.MatchString(filepath.Base(name)) {
+		if _, err := os.Stat(filepath.Join(folder, override)); err == nil && nearby.DefaultComposeName.MatchString(filepath.Base(name)) {
 			files = append(files, filepath.Join(folder, override))
 		}
 	}
@@ -76,7 +76,7 @@ func loadProject(t *testing.T, name string) (*types.Project, error) {
 }
 
 // compareService skips the values that depend on the user's shell, which stay placeholders here.
-func compareService(t *testing.T, name string, want types.ServiceConfig, got *deploy.Container) {
+func compareService(t *testing.T, name string, want types.ServiceConfig, got *deployment.Container) {
 	if len(got.Examples) > 0 {
 		return
 	}

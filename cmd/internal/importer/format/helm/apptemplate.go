@@ -12,7 +12,7 @@ import (
 // renders.
 
 // appTemplate reads a release of app-template. It reports whether the values are those of that chart.
-func (r *Reader) appTemplate(rel deploy.Release) bool {
+func (r *Reader) appTemplate(rel deployment.Release) bool {
 	values := cmp.Or(rel.Values.Get("app-template"), rel.Values)
 	controllers := slices.DeleteFunc(slices.Clone(values.Pairs("controllers")), func(k source.Key) bool { return len(k.Value.Pairs("containers")) == 0 })
 	name := cmp.Or(source.PlainName(rel.Hint), "app")

@@ -20,7 +20,7 @@ import (
 // chartReader reads the values of one release of a broker's chart.
 type chartReader struct {
 	r *Reader
-	deploy.Release
+	deployment.Release
 	preset  *product.Preset
 	user    *source.Tree // the user's values; release.values has the chart's defaults too
 	model   string
@@ -31,7 +31,7 @@ type chartReader struct {
 var chartVersion = lazyregexp.New(`\d+(\.\d+)*`)
 
 // chart reads a release of a chart that installs a product.
-func (r *Reader) chart(rel deploy.Release, model string) {
+func (r *Reader) chart(rel deployment.Release, model string) {
 	p, sure := r.chartOf(rel, model)
 	switch {
 	case p == nil:
@@ -130,7 +130,7 @@ func (c *chartReader) checkImage() {
 }
 
 // checkPin warns of a version of the chart that decides the brokers' image, if that image is not known.
-func (c *chartReader) checkPin(machines []*deploy.Machine) {
+func (c *chartReader) checkPin(machines []*deployment.Machine) {
 	pinned := c.Version
 	if _, tag := source.SplitImage(imageIn(c.user).Str()); tag != "" || pinned == "" || c.Copied ||
 		c.r.Options.Version != "" || c.preset.Release(pinned) != "" {
@@ -180,21 +180,21 @@ func (c *chartReader) scripts(t *source.Tree) {
 		}
 	}
 	commands = append(commands, shell.WordsOf(t.Get("customScripts", "postStart", "command").Scalars()))
-	hooks := &deploy.Container{Name: c.model, At: c.At, Hooks: commands}
+	hooks := &deployment.Container{Name: c.model, At: c.At, Hooks: commands}
 	c.r.images.ReadTools(hooks)
 	c.r.images.AccountForCommands(hooks, c.model)
 }
 
 // presetLimits are the limits of each resourcesPreset (bitnami/charts bitnami/common/templates/_resources.tpl).
-var presetLimits = map[string]deploy.Resources{
+var presetLimits = map[string]deployment.Resources{
 	"nano": {MilliCPU: 150, Memory: 192 << 20}, "micro": {MilliCPU: 375, Memory: 384 << 20}, "small": {MilliCPU: 750, Memory: 768 << 20},
 	"medium": {MilliCPU: 750, Memory: 1536 << 20}, "large": {MilliCPU: 1500, Memory: 3 << 30}, "xlarge": {MilliCPU: 3000, Memory: 6 << 30},
 	"2xlarge": {MilliCPU: 6000, Memory: 12 << 30},
 }
 
 // machine returns the servers of a part of the chart. replicas are the keys that can hold their number.
-func (c *chartReader) machine(name, role string, part *source.Tree, replicas ...string) *deploy.Machine {
-	m := &deploy.Machine{Model: c.model, Role: role, Name: name, Style: product.YamlStyle, Counted: true, At: source.OrPlace(part.Place(), c.At)}
+func (c *chartReader) machine(name, role string, part *source.Tree, replicas ...string) *deployment.Machine {
+	m := &deployment.Machine{Model: c.model, Role: role, Name: name, Style: product.YamlStyle, Counted: true, At: source.OrPlace(part.Place(), c.At)}
 	var count *source.Tree
 	for _, k := range replicas {
 		count = cmp.Or(count, part.Get(strings.Split(k, ".")...))
@@ -206,24 +206,24 @@ func (c *chartReader) machine(name, role string, part *source.Tree, replicas ...
 		m.Counted, m.CountFrom, m.CountWhy = false, source.Assumed, i18n.T("assumed: no file sets it")
 	}
 	m.Version = c.brokerVersion(part)
-	m.Resources = deploy.LimitsOf(part.Get("resources"))
+	m.Resources = deployment.LimitsOf(part.Get("resources"))
 	if len(part.Pairs("resources")) == 0 {
 		m.Resources = presetLimits[part.Str("resourcesPreset")]
 	}
-	m.Place(deploy.PlacementOf(part))
+	m.Place(deployment.PlacementOf(part))
 	volume := cmp.Or(part.Get("persistence"), part.Get("persistentVolume"), part.Get("storage"))
-	m.Volumes = []deploy.Volume{c.identify(volume)}
+	m.Volumes = []deployment.Volume{c.identify(volume)}
 	m.DiskClass = cmp.Or(volume.Str("storageClass"), volume.Str("storageClassName"))
 	switch {
 	case volume.Str("enabled") == "false":
-		m.Disk, m.DiskAt = deploy.DiskLost, source.OrPlace(volume.PlaceOf("enabled"), m.At)
+		m.Disk, m.DiskAt = deployment.DiskLost, source.OrPlace(volume.PlaceOf("enabled"), m.At)
 	case c.preset.Name == "groundhog2k/rabbitmq":
 		m.Space, _ = source.BytesOf(volume.Str("requestedSize"))
-		m.Disk = map[bool]deploy.Disk{false: deploy.DiskLost, true: deploy.DiskKept}[m.Space > 0 || volume.Str("persistentVolumeClaimName") != ""]
+		m.Disk = map[bool]deployment.Disk{false: deployment.DiskLost, true: deployment.DiskKept}[m.Space > 0 || volume.Str("persistentVolumeClaimName") != ""]
 	case c.preset.Name == "" && volume == nil && len(part.Items("volumes")) > 0:
-		m.Disk = map[bool]deploy.Disk{false: deploy.DiskLost, true: deploy.DiskKept}[slices.ContainsFunc(part.Items("volumes"), manifest.IsDurable)]
+		m.Disk = map[bool]deployment.Disk{false: deployment.DiskLost, true: deployment.DiskKept}[slices.ContainsFunc(part.Items("volumes"), manifest.IsDurable)]
 	case c.preset.Name != "" || volume.Str("enabled") == "true":
-		m.Disk = deploy.DiskKept
+		m.Disk = deployment.DiskKept
 		m.Space, _ = source.BytesOf(volume.Str("size"))
 		claim := volume.Get("existingClaim")
 		if claim.Str() != "" { // the chart then ignores size
@@ -238,10 +238,10 @@ func (c *chartReader) machine(name, role string, part *source.Tree, replicas ...
 
 // identify returns the claim that the values name, or else the chart's full name, after which its claims are named. By Helm's convention,
 // that is the name of the release, followed by that of the chart unless it contains it.
-func (c *chartReader) identify(volume *source.Tree) deploy.Volume {
+func (c *chartReader) identify(volume *source.Tree) deployment.Volume {
 	namespace := cmp.Or(c.Values.Str("namespaceOverride"), c.Namespace)
 	if claim := cmp.Or(volume.Str("existingClaim"), volume.Str("persistentVolumeClaimName")); claim != "" {
-		return deploy.Volume{"claim": claim, "namespace": namespace}
+		return deployment.Volume{"claim": claim, "namespace": namespace}
 	}
 
 	chart, full := cmp.Or(c.Values.Str("nameOverride"), c.model), c.Name
@@ -250,7 +250,7 @@ func (c *chartReader) identify(volume *source.Tree) deploy.Volume {
 	} else if !strings.Contains(full, chart) {
 		full += "-" + chart
 	}
-	return deploy.Volume{"fullname": cmp.Or(c.Values.Str("fullnameOverride"), full), "namespace": namespace}
+	return deployment.Volume{"fullname": cmp.Or(c.Values.Str("fullnameOverride"), full), "namespace": namespace}
 }
 
 // brokerVersion returns the version of the image, or else that of the chart's default image.

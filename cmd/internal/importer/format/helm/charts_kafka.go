@@ -161,7 +161,7 @@ func (c *chartReader) bitnamiKafka() {
 		c.checkUnpinned()
 	}
 	for _, m := range c.r.Out.Machines[first:] {
-		m.TLS = deploy.TLS{Clients: c.encrypts("client", "clientProtocol"), Servers: c.encrypts("interbroker", "interBrokerProtocol")}
+		m.TLS = deployment.TLS{Clients: c.encrypts("client", "clientProtocol"), Servers: c.encrypts("interbroker", "interBrokerProtocol")}
 	}
 	if len(c.r.Out.Machines) > first {
 		c.r.Work.Check(work.KafkaChart{Release: c.Release, User: c.user, Servers: c.r.Out.Machines[first:], Legacy: c.legacy, Since32: c.since32()})
@@ -227,7 +227,7 @@ func (c *chartReader) checkUnpinned() {
 }
 
 // assumeVersion gives servers whose values name no version the last one of a generation of the chart.
-func (c *chartReader) assumeVersion(m *deploy.Machine, chartVersion string) {
+func (c *chartReader) assumeVersion(m *deployment.Machine, chartVersion string) {
 	if m.Version.Written == "" && m.Version.Number == "" {
 		m.Version = product.Version{Number: c.preset.Release(chartVersion), From: source.Assumed,
 			Why: i18n.Textf("assumed: the keys are those of version %s of the chart", chartVersion)}
@@ -279,7 +279,7 @@ func (c *chartReader) modernBitnamiKafka() {
 		c.r.Log.Warn(c.At, "broker.replicaCount", "without KRaft the chart deploys only this many brokers, and the default is 0")
 	}
 	common := c.kafkaSettings(t, false)
-	var last *deploy.Machine
+	var last *deployment.Machine
 	for _, name := range []string{"controller", "broker"} {
 		m := c.machine(name, "broker", t.Get(name), "replicaCount")
 		if m.Count == 0 || (name == "controller" && !kraft) {
@@ -330,7 +330,7 @@ func (c *chartReader) usesKRaft(t *source.Tree) bool {
 }
 
 // configurePart gives the controllers or the brokers their settings.
-func (c *chartReader) configurePart(t *source.Tree, common source.Items, name string, m *deploy.Machine) {
+func (c *chartReader) configurePart(t *source.Tree, common source.Items, name string, m *deployment.Machine) {
 	m.Items = slices.Clone(common)
 	if replacesFile(t.Get(name)) {
 		m.Items = c.bitnamiSettings(t, "overrideConfiguration")
@@ -387,7 +387,7 @@ func (c *chartReader) rackAssignment() *source.Tree {
 }
 
 // zooKeeperChart adds the ZooKeeper servers of a Kafka chart: those of its dependency, or external ones.
-func (c *chartReader) zooKeeperChart(broker *deploy.Machine, key string) {
+func (c *chartReader) zooKeeperChart(broker *deployment.Machine, key string) {
 	t := c.Values.Get(key)
 	if c.SiblingZooKeeper != nil && (c.preset.Name != "bitnami/kafka" || t.Str("enabled") == "false") {
 		t = t.Overlay(c.SiblingZooKeeper)
@@ -401,7 +401,7 @@ func (c *chartReader) zooKeeperChart(broker *deploy.Machine, key string) {
 }
 
 // zooKeeperRelease reads a ZooKeeper chart that is installed beside Kafka.
-func (r *Reader) zooKeeperRelease(rel deploy.Release) {
+func (r *Reader) zooKeeperRelease(rel deployment.Release) {
 	c := &chartReader{r: r, Release: rel, preset: &product.Preset{}, user: rel.Values, model: "kafka"}
 	m := c.machine("zookeeper", "zookeeper", rel.Values, "replicaCount", "servers", "replicas")
 	m.Version = (product.Version{})

@@ -60,7 +60,7 @@ func (c *chartReader) rabbitChart() {
 }
 
 // readClustering reads the switches that keep the nodes apart or force their boot.
-func (c *chartReader) readClustering(t *source.Tree, m *deploy.Machine) {
+func (c *chartReader) readClustering(t *source.Tree, m *deployment.Machine) {
 	for _, k := range []string{"clustering", "peerDiscoveryK8sPlugin", "k8sPeerDiscoveryPlugin"} {
 		if t.Str(k, "enabled") == "false" && m.Count > 1 && !strings.Contains(t.Str("extraConfiguration")+t.Str("customConfig"), "cluster_formation") {
 			c.r.Log.Warn(cmp.Or(t.PlaceOf(k), m.CountAt), k+".enabled", "the %d nodes do not form a cluster; one of them is simulated", m.Count)
@@ -73,7 +73,7 @@ func (c *chartReader) readClustering(t *source.Tree, m *deploy.Machine) {
 }
 
 // readRabbitConf gives the nodes the rabbitmq.conf that the chart assembles.
-func (c *chartReader) readRabbitConf(t *source.Tree, old bool, m *deploy.Machine) {
+func (c *chartReader) readRabbitConf(t *source.Tree, old bool, m *deployment.Machine) {
 	conf := t.Str("configuration")
 	generated := conf == "" || strings.Contains(conf, "partitionHandling") // else the user's file replaces the chart's
 	extra := c.confKeys(t, old, m, conf)
@@ -100,7 +100,7 @@ func (c *chartReader) readRabbitConf(t *source.Tree, old bool, m *deploy.Machine
 }
 
 // readGeneratedSettings reads the keys that the chart turns into settings.
-func (c *chartReader) readGeneratedSettings(t *source.Tree, m *deploy.Machine, generated bool) {
+func (c *chartReader) readGeneratedSettings(t *source.Tree, m *deployment.Machine, generated bool) {
 	if generated && t.Str("clustering", "enabled") != "false" {
 		m.Items = c.setting("cluster_partition_handling", t, "clustering", "partitionHandling")
 	}
@@ -113,7 +113,7 @@ func (c *chartReader) readGeneratedSettings(t *source.Tree, m *deploy.Machine, g
 }
 
 // confKeys returns the keys whose text gets into rabbitmq.conf. conf is the value of configuration.
-func (c *chartReader) confKeys(t *source.Tree, old bool, m *deploy.Machine, conf string) []string {
+func (c *chartReader) confKeys(t *source.Tree, old bool, m *deployment.Machine, conf string) []string {
 	extra := []string{"configuration", "extraConfiguration", "extraConfig", "customConfig"}
 	if conf != "" && c.preset.Name == "bitnami/rabbitmq" && !old && !strings.Contains(conf, "extraConfiguration") &&
 		source.Assignment.MatchString(t.Str("extraConfiguration")) {
@@ -127,7 +127,7 @@ func (c *chartReader) confKeys(t *source.Tree, old bool, m *deploy.Machine, conf
 }
 
 // readAdvancedSettings reads the settings in Erlang terms, in variables and under unknown keys.
-func (c *chartReader) readAdvancedSettings(t *source.Tree, m *deploy.Machine) {
+func (c *chartReader) readAdvancedSettings(t *source.Tree, m *deployment.Machine) {
 	for _, k := range []string{"advancedConfiguration", "advancedConfig", "extraAdvancedConfiguration", "customAdvancedConfig"} {
 		if v := t.Get(k); native.ErlangStart.MatchString(v.Str()) {
 			m.Items = append(m.Items, native.ReadErlang(&c.r.Log.Notes, source.QuotedTemplate.ReplaceAllString(v.Text, "template"), v.From)...)
@@ -147,7 +147,7 @@ func (c *chartReader) readAdvancedSettings(t *source.Tree, m *deploy.Machine) {
 }
 
 // chartDefinitions reads the definitions in a chart's values, or in the Secret that they name.
-func (c *chartReader) chartDefinitions(t *source.Tree, m *deploy.Machine) {
+func (c *chartReader) chartDefinitions(t *source.Tree, m *deployment.Machine) {
 	files := slices.Concat(c.r.manifests.SecretFiles(nil, t.Str("loadDefinition", "existingSecret")).Pairs(),
 		c.r.manifests.SecretFiles(nil, t.Str("loadDefinition", "secretName")).Pairs(), c.r.manifests.SecretFiles(nil, t.Str("definitions", "existingSecret")).Pairs(),
 		c.r.manifests.ConfigMap(nil, t.Str("definitions", "existingConfigMap")).Pairs())

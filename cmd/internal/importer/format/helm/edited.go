@@ -48,7 +48,7 @@ func (r *Reader) editedSettings(chart source.Place, model string) (out source.It
 
 // applyEdits gives the servers of a copied chart the settings in its templates. The values count more, unless they set
 // the setting under a key that no template uses any longer.
-func (r *Reader) applyEdits(chart source.Place, model string, servers []*deploy.Machine) {
+func (r *Reader) applyEdits(chart source.Place, model string, servers []*deployment.Machine) {
 	edits, templates := r.editedSettings(chart, model)
 	for _, it := range edits {
 		for _, m := range servers {

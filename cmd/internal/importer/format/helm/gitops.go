@@ -23,7 +23,7 @@ func (r *Reader) ReleaseResource(t *source.Tree) {
 	case "helm.toolkit.fluxcd.io HelmRelease", "helm.fluxcd.io HelmRelease", "flux.weave.works HelmRelease":
 		r.flux(t)
 	case "helm.cattle.io HelmChart":
-		rel := deploy.Release{Chart: t.Str("spec", "repo") + "/" + t.Str("spec", "chart"), Version: t.Str("spec", "version"), Pin: t.Peek("spec").PlaceOf("version"),
+		rel := deployment.Release{Chart: t.Str("spec", "repo") + "/" + t.Str("spec", "chart"), Version: t.Str("spec", "version"), Pin: t.Peek("spec").PlaceOf("version"),
 			At: t.At, Values: r.Log.InlineValues(t.Get("spec", "valuesContent"))}
 		rel.Name, rel.Namespace = source.NameOf(t), t.Str("spec", "targetNamespace")
 		for _, k := range t.Pairs("spec", "set") {
@@ -40,7 +40,7 @@ func (r *Reader) ReleaseResource(t *source.Tree) {
 }
 
 // lacks warns of values that were not found, if the release may install a broker.
-func (r *Reader) lacks(rel deploy.Release, at source.Place, key, name string) {
+func (r *Reader) lacks(rel deployment.Release, at source.Place, key, name string) {
 	if model := productOf(rel); model != "" || !rel.Folder.IsZero() {
 		r.Files.NotFound(model, at, key, name)
 	}
@@ -51,7 +51,7 @@ func (r *Reader) flux(t *source.Tree) {
 	chart := cmp.Or(t.Get("spec", "chart", "spec"), t.Get("spec", "chart"))
 	ref := cmp.Or(chart.Get("sourceRef"), t.Get("spec", "chartRef"))
 	sourceName, name := r.manifests.Resource(t, ref.Str("kind"), ref.Str("name")).Get("spec"), cmp.Or(chart.Str("chart"), chart.Str("name"), chart.Str("path"))
-	rel := deploy.Release{At: t.At, Hint: source.NameOf(t), Version: cmp.Or(chart.Str("version"), sourceName.Str("ref", "tag"), sourceName.Str("ref", "semver")),
+	rel := deployment.Release{At: t.At, Hint: source.NameOf(t), Version: cmp.Or(chart.Str("version"), sourceName.Str("ref", "tag"), sourceName.Str("ref", "semver")),
 		Chart: strings.TrimSuffix(cmp.Or(sourceName.Str("url"), chart.Str("repository"), ref.Str("name"))+"/"+name, "/")}
 	rel.Pin = cmp.Or(chart.PlaceOf("version"), sourceName.PlaceOf("ref"))
 	target := t.Str("spec", "targetNamespace")
@@ -87,7 +87,7 @@ func (r *Reader) flux(t *source.Tree) {
 var valuesReference = lazyregexp.New(`^\$\w+/`)
 
 // addValues overlays the values of a file whose path is relative to the chart, or to the root of a repository.
-func (r *Reader) addValues(rel *deploy.Release, file *source.Tree, key string) {
+func (r *Reader) addValues(rel *deployment.Release, file *source.Tree, key string) {
 	name := valuesReference.ReplaceAllString(file.Text, "")
 	text, at, ok := "", source.Place{}, false
 	if !rel.Folder.IsZero() && name == file.Text {
@@ -114,7 +114,7 @@ func (r *Reader) argo(application *source.Tree) {
 	}
 	for _, sourceName := range sources {
 		helm, folder := sourceName.Get("helm"), sourceName.Str("path")
-		rel := deploy.Release{At: sourceName.Place(), Chart: sourceName.Str("repoURL") + "/" + cmp.Or(sourceName.Str("chart"), folder)}
+		rel := deployment.Release{At: sourceName.Place(), Chart: sourceName.Str("repoURL") + "/" + cmp.Or(sourceName.Str("chart"), folder)}
 		rel.Name, rel.Namespace = cmp.Or(helm.Str("releaseName"), source.NameOf(application)), spec.Str("destination", "namespace")
 		if sourceName.Has("chart") || strings.HasPrefix(rel.Chart, "oci://") {
 			rel.Chart, rel.Version = strings.TrimSuffix(rel.Chart, "/."), sourceName.Str("targetRevision")
@@ -146,7 +146,7 @@ func (r *Reader) argo(application *source.Tree) {
 }
 
 // needsClone says that all of a source is in a repository which is named after a broker.
-func (r *Reader) needsClone(helm *source.Tree, folder string, rel deploy.Release, repository string) bool {
+func (r *Reader) needsClone(helm *source.Tree, folder string, rel deployment.Release, repository string) bool {
 	return rel.Folder.IsZero() && unnamedFolder.MatchString(path.Clean(folder)) && product.Name.MatchString(repository) &&
 		!product.Companion.MatchString(repository) &&
 		!helm.Has("values") && !helm.Has("valuesObject") && !helm.Has("valueFiles") && len(r.Files.Given) == 1
@@ -182,7 +182,7 @@ func (r *Reader) sourceFolder(from, changes *source.Tree) {
 	name := from.Str("path")
 	named := product.Name.MatchString(name)
 	r.Out.Releases++
-	if path.Base(path.Clean("/"+name)) == "/" || product.Companion.MatchString(path.Base(name)) || r.Out.Releases > deploy.MaxReleases {
+	if path.Base(path.Clean("/"+name)) == "/" || product.Companion.MatchString(path.Base(name)) || r.Out.Releases > deployment.MaxReleases {
 		return
 	}
 	for up := range source.MaxDepth {
@@ -237,7 +237,7 @@ func IsHelmfile(t *source.Tree) bool { return cmp.Or(t.Items("releases")...).Has
 // ReadHelmfile reads the releases of a Helmfile.
 func (r *Reader) ReadHelmfile(t *source.Tree) {
 	for _, entry := range t.Items("releases") {
-		rel := deploy.Release{At: entry.At, Hint: entry.Str("name"), Chart: entry.Str("chart"), Version: entry.Str("version"), Pin: entry.PlaceOf("version"),
+		rel := deployment.Release{At: entry.At, Hint: entry.Str("name"), Chart: entry.Str("chart"), Version: entry.Str("version"), Pin: entry.PlaceOf("version"),
 			Folder: r.nearby.ChartIn(entry.At, entry.Str("chart")), Name: entry.Str("name"), Namespace: entry.Str("namespace")}
 		for _, repository := range t.Items("repositories") {
 			if name, ok := strings.CutPrefix(rel.Chart, repository.Str("name")+"/"); ok {

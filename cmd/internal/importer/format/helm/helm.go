@@ -29,9 +29,9 @@ func Charts() []string {
 
 // ReadValues reads values files. Those of one chart are merged in their order, as helm install -f A -f B does.
 func (r *Reader) ReadValues(files []*source.Tree) {
-	var releases []deploy.Release
+	var releases []deployment.Release
 	for _, t := range files {
-		next := deploy.Release{At: t.At, Values: t, Hint: filepath.Base(filepath.Dir(t.At.File)) + "/" + filepath.Base(t.At.File)}
+		next := deployment.Release{At: t.At, Values: t, Hint: filepath.Base(filepath.Dir(t.At.File)) + "/" + filepath.Base(t.At.File)}
 		next.Chart, next.Version, _ = strings.Cut(r.Options.Chart, "@")
 		if n := len(releases) - 1; n >= 0 {
 			first, own := r.nearby.ChartAbove(releases[n].At, "", 1), r.nearby.ChartAbove(t.At, "", 1)
@@ -44,7 +44,7 @@ func (r *Reader) ReadValues(files []*source.Tree) {
 	}
 	for _, chart := range r.ChartFiles { // a chart that was given without values
 		if len(releases) == 0 {
-			releases = append(releases, deploy.Release{At: chart, Folder: chart, Hint: filepath.Base(filepath.Dir(chart.File))})
+			releases = append(releases, deployment.Release{At: chart, Folder: chart, Hint: filepath.Base(filepath.Dir(chart.File))})
 		}
 	}
 	for _, rel := range releases {
@@ -101,12 +101,12 @@ var redpandaKeys = strings.Fields(`resources.cpu.cores resources.memory.containe
 	tuning.tune_aio_events statefulset.additionalRedpandaCmdFlags`)
 
 // isRedpanda says that values whose chart no file names are for Redpanda, which is often installed under the name kafka.
-func isRedpanda(rel deploy.Release) bool {
+func isRedpanda(rel deployment.Release) bool {
 	return rel.Chart == "" && slices.ContainsFunc(redpandaKeys, func(k string) bool { return rel.Values.Has(strings.Split(k, ".")...) })
 }
 
 // isStrimziOperator says that a release installs Strimzi's operator, whose values name the images of brokers but deploy none.
-func isStrimziOperator(rel deploy.Release) bool {
+func isStrimziOperator(rel deployment.Release) bool {
 	return path.Base(rel.Chart) == "strimzi-kafka-operator" || rel.Values.Has("kafka", "image", "tagPrefix")
 }
 
@@ -116,7 +116,7 @@ func nameServerValues(t *source.Tree) *source.Tree {
 }
 
 // productOf returns the product that a release installs, or "".
-func productOf(rel deploy.Release) string {
+func productOf(rel deployment.Release) string {
 	image, _ := source.SplitImage(imageIn(rel.Values).Str())
 	for _, name := range []string{path.Base(rel.Chart), path.Base(image)} {
 		if p := cmp.Or(product.PresetNamed("chart", rel.Chart), product.PresetFor("image", image)); p != nil && p.Model != "zookeeper" {
@@ -144,7 +144,7 @@ func productOf(rel deploy.Release) string {
 }
 
 // describesServers says that values size or configure servers of a product, and do not name one elsewhere.
-func describesServers(rel deploy.Release, named string) bool {
+func describesServers(rel deployment.Release, named string) bool {
 	sized := slices.ContainsFunc([]string{"replicaCount", "replicas", "persistence", "controller", "extraConfig", "extraConfiguration",
 		"configurationOverrides", "statefulset", "zookeeper", "auth", "resources", "listeners", "extraEnvVars"}, func(k string) bool { return rel.Values.Has(k) })
 	sized = sized || (rel.Values.Has("metrics") && rel.Values.At == rel.At && strings.Contains(path.Base(rel.Hint), named))
@@ -153,7 +153,7 @@ func describesServers(rel deploy.Release, named string) bool {
 }
 
 // Read reads a release of a broker's chart, or of a chart that has such charts as dependencies.
-func (r *Reader) Read(rel deploy.Release) {
+func (r *Reader) Read(rel deployment.Release) {
 	if rel.Values == nil {
 		rel.Values = &source.Tree{Kind: source.Mapping, At: rel.At}
 	}
@@ -162,7 +162,7 @@ func (r *Reader) Read(rel deploy.Release) {
 		return
 	}
 	r.Out.Releases++
-	if r.Out.Releases > deploy.MaxReleases || (!rel.Folder.IsZero() && r.readLocal(&rel)) {
+	if r.Out.Releases > deployment.MaxReleases || (!rel.Folder.IsZero() && r.readLocal(&rel)) {
 		return
 	}
 	r.addExtraResources(rel)
@@ -189,7 +189,7 @@ func (r *Reader) Read(rel deploy.Release) {
 }
 
 // addExtraResources adds the resources that stand in the values.
-func (r *Reader) addExtraResources(rel deploy.Release) {
+func (r *Reader) addExtraResources(rel deployment.Release) {
 	for _, k := range []string{"extraDeploy", "extraObjects", "extraManifests"} {
 		for _, entry := range rel.Values.Items(k) {
 			if entry.Kind == source.Scalar {
@@ -203,14 +203,14 @@ func (r *Reader) addExtraResources(rel deploy.Release) {
 }
 
 // readByValues reads a release by the keys of its values, which may hold those of subcharts.
-func (r *Reader) readByValues(rel deploy.Release) {
+func (r *Reader) readByValues(rel deployment.Release) {
 	umbrella := umbrellaOf(rel)
 	if umbrella != nil {
 		rel.Values = umbrella.WithDefaults(rel.Values)
 	}
 	model := productOf(rel)
 	own, _ := marked(rel.Values, model)
-	var inner []deploy.Release
+	var inner []deployment.Release
 	if (own == nil && product.PresetNamed("chart", rel.Chart) == nil && product.PresetFor("chart", rel.Chart) == nil) ||
 		model == "" || rel.Values.Has("cp-kafka") {
 		inner = nestedReleases(rel.Values, 0)
@@ -237,7 +237,7 @@ func (r *Reader) readByValues(rel deploy.Release) {
 }
 
 // readSubcharts reads the releases inside the values of rel.
-func (r *Reader) readSubcharts(rel deploy.Release, umbrella *product.Preset, inner []deploy.Release) {
+func (r *Reader) readSubcharts(rel deployment.Release, umbrella *product.Preset, inner []deployment.Release) {
 	for _, dependency := range inner {
 		if umbrella != nil && umbrella.Pattern.MatchString(rel.Chart) { // its version decides the image
 			if tag := umbrella.Release(strings.TrimPrefix(exactVersion.FindString(rel.Version), "v")); tag != "" {
@@ -257,7 +257,7 @@ func (r *Reader) readSubcharts(rel deploy.Release, umbrella *product.Preset, inn
 
 // hasLayoutBefore7 says that values without a chart are those of Bitnami's RabbitMQ chart before version 7, which has the
 // server's settings under the key rabbitmq and those of the pods beside it. A parent chart would have both under that key.
-func hasLayoutBefore7(rel deploy.Release) bool {
+func hasLayoutBefore7(rel deployment.Release) bool {
 	hasAny := func(t *source.Tree, keys string) bool {
 		return slices.ContainsFunc(strings.Fields(keys), func(k string) bool { return t.Has(k) })
 	}
@@ -273,7 +273,7 @@ func hasLayoutBefore7(rel deploy.Release) bool {
 }
 
 // umbrellaOf returns the known parent chart of a release, by its name or by the keys of its values; nil if it has none.
-func umbrellaOf(rel deploy.Release) *product.Preset {
+func umbrellaOf(rel deployment.Release) *product.Preset {
 	for _, p := range product.Presets() {
 		if p.Kind == "umbrella" && (p.Pattern.MatchString(rel.Chart) ||
 			(rel.Chart == "" && slices.ContainsFunc(strings.Fields(p.Marks), func(k string) bool { return rel.Values.Has(k) }))) {
@@ -285,12 +285,12 @@ func umbrellaOf(rel deploy.Release) *product.Preset {
 
 // nestedReleases returns the values of brokers' charts that stand below a key of t, in the values of a parent chart that
 // is not among the files.
-func nestedReleases(t *source.Tree, depth int) (out []deploy.Release) {
+func nestedReleases(t *source.Tree, depth int) (out []deployment.Release) {
 	for _, k := range t.Pairs() {
 		if k.Value.Kind != source.Mapping || k.Name == "global" || k.Name == "dependencies" || strings.HasPrefix(k.Name, "external") {
 			continue
 		}
-		rel := deploy.Release{Hint: k.Name, At: k.At, Values: k.Value}
+		rel := deployment.Release{Hint: k.Name, At: k.At, Values: k.Value}
 		if !k.Value.Has("zookeeper", "replicaCount") && !k.Value.Has("cp-zookeeper", "servers") {
 			rel.SiblingZooKeeper = cmp.Or(t.Get("cp-zookeeper"), t.Get("zookeeper"))
 		}
@@ -318,7 +318,7 @@ func (r *Reader) disabled(at source.Place, name string) {
 
 // chartOf returns the chart of a release, or nil if it is not a known one. sure is false if only the product's name
 // points to the chart.
-func (r *Reader) chartOf(rel deploy.Release, model string) (p *product.Preset, sure bool) {
+func (r *Reader) chartOf(rel deployment.Release, model string) (p *product.Preset, sure bool) {
 	p = cmp.Or(product.PresetNamed("chart", rel.Chart), product.PresetFor("chart", rel.Chart), product.PresetFor("chart", rel.Hint))
 	if p != nil &&
 		p.Model == model {
@@ -344,13 +344,13 @@ func (r *Reader) chartOf(rel deploy.Release, model string) (p *product.Preset, s
 }
 
 // isSurelyBitnami weighs the keys of Bitnami's chart against the signs of another one.
-func isSurelyBitnami(rel deploy.Release, marks, against int) bool {
+func isSurelyBitnami(rel deployment.Release, marks, against int) bool {
 	return (against == 0 && (marks > 1 || (marks == 1 && rel.Values.Has("controller", "replicaCount")))) ||
 		(against < marks-2 && !strings.Contains(rel.Chart, "://"))
 }
 
 // againstBitnami weighs the signs that a release is not one of Bitnami's chart, whose keys many other charts imitate.
-func againstBitnami(rel deploy.Release, image string) (weight int) {
+func againstBitnami(rel deployment.Release, image string) (weight int) {
 	for _, k := range rel.Values.Pairs() {
 		if foreignKey.MatchString(k.Name) ||
 			slices.ContainsFunc(k.Value.Pairs(), func(inner source.Key) bool { return foreignKey.MatchString(k.Name + "." + inner.Name) }) {

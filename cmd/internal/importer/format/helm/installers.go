@@ -37,7 +37,7 @@ func (r *Reader) installerFiles(near source.Place) (out []string) {
 			seen[absolute] = true
 			for _, name := range r.Files.Entries(near, folder) {
 				switch {
-				case len(out)+len(seen) > discover.MaxInstallers:
+				case len(out)+len(seen) > nearby.MaxInstallers:
 				case installerName.MatchString(name) && !strings.HasSuffix(name, "/"):
 					out = append(out, source.Resolve(near, path.Join(folder, name)))
 				case depth > 0 && strings.HasSuffix(name, "/") && installerFolder.MatchString(name):
@@ -101,7 +101,7 @@ func filesOfValues(values *source.Tree) (files []string) {
 }
 
 // installersOf returns the releases that use the values of rel, or the chart whose own values they are.
-func (r *Reader) installersOf(rel deploy.Release) (out []deploy.Release) {
+func (r *Reader) installersOf(rel deployment.Release) (out []deployment.Release) {
 	defer r.Files.Searching()()
 	given := filesOfValues(rel.Values)
 	if len(given) == 0 {
@@ -143,9 +143,9 @@ func mentionsNoChart(f source.File) bool {
 }
 
 // asInstalled completes a release of values files with what the files that install it say.
-func (r *Reader) asInstalled(rel deploy.Release) deploy.Release {
+func (r *Reader) asInstalled(rel deployment.Release) deployment.Release {
 	installers, given := r.installersOf(rel), filesOfValues(rel.Values)
-	further := func(installer deploy.Release) (files []string) {
+	further := func(installer deployment.Release) (files []string) {
 		return slices.DeleteFunc(filesOfValues(installer.Values), func(file string) bool {
 			return slices.ContainsFunc(given, func(g string) bool { return source.SameFile(g, file) })
 		})
@@ -153,10 +153,10 @@ func (r *Reader) asInstalled(rel deploy.Release) deploy.Release {
 	if len(installers) == 0 {
 		return rel
 	}
-	first := installers[max(0, slices.IndexFunc(installers, func(i deploy.Release) bool { return chartVersion.MatchString(i.Version) }))]
+	first := installers[max(0, slices.IndexFunc(installers, func(i deployment.Release) bool { return chartVersion.MatchString(i.Version) }))]
 	if !r.nearby.ChartAbove(rel.At, "", 1).IsZero() {
 		first.Chart, first.Folder = "", source.Place{}
-	} else if slices.ContainsFunc(installers, func(i deploy.Release) bool { return path.Base(i.Chart) != path.Base(first.Chart) }) || source.Unset(first.Chart) {
+	} else if slices.ContainsFunc(installers, func(i deployment.Release) bool { return path.Base(i.Chart) != path.Base(first.Chart) }) || source.Unset(first.Chart) {
 		return rel
 	}
 	if first.Chart != "" {
@@ -176,7 +176,7 @@ func (r *Reader) asInstalled(rel deploy.Release) deploy.Release {
 		case len(installers) == 1 && slices.Equal(files, []string{installer.At.File}):
 			rel.Values = rel.Values.Overlay(installer.Values)
 			r.Log.Warn(installer.At, "", "the chart is installed here with further values, which were read too")
-		case !slices.ContainsFunc(installers, func(i deploy.Release) bool { return len(further(i)) == 0 }):
+		case !slices.ContainsFunc(installers, func(i deployment.Release) bool { return len(further(i)) == 0 }):
 			r.Log.Unread("", installer.At, "", "the chart is installed here with further values, which were not read; pass this file if you use it")
 		}
 	}
@@ -189,8 +189,8 @@ func (r *Reader) asInstalled(rel deploy.Release) deploy.Release {
 }
 
 // installedZooKeeper reads the release of ZooKeeper that the values of rel name, if their installer has it too.
-func (r *Reader) installedZooKeeper(rel deploy.Release, installer string) {
-	hosts := deploy.HostsOf(strings.Join(rel.Values.Peek("externalZookeeper", "servers").Texts(), ","))
+func (r *Reader) installedZooKeeper(rel deployment.Release, installer string) {
+	hosts := deployment.HostsOf(strings.Join(rel.Values.Peek("externalZookeeper", "servers").Texts(), ","))
 	if len(hosts) != 1 || rel.Values.Peek("zookeeper", "enabled").Str() == "true" {
 		return
 	}

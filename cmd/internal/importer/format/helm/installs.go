@@ -32,7 +32,7 @@ var (
 type installScript struct {
 	r *Reader
 	source.File
-	shell *deploy.Container
+	shell *deployment.Container
 	bases []string // other folders in which it may run, relative to its own
 }
 
@@ -41,7 +41,7 @@ func (r *Reader) ReadScript(f source.File) {
 	if !manifest.DeployCommand.MatchString(f.Text) {
 		return
 	}
-	s := &installScript{r: r, File: f, shell: &deploy.Container{At: f.At, Command: image.InShell(&source.Tree{Text: f.Text, At: f.At, From: f.At})}}
+	s := &installScript{r: r, File: f, shell: &deployment.Container{At: f.At, Command: image.InShell(&source.Tree{Text: f.Text, At: f.At, From: f.At})}}
 	s.read(r.images.TraceOf(s.shell).Calls)
 }
 
@@ -126,7 +126,7 @@ func (s *installScript) helmCommand(c *shell.Call, repositories map[string]strin
 		return
 	}
 	chart := operands[min(2, len(operands)-1)]
-	rel := deploy.Release{At: c.At, Hint: cmp.Or(c.Option("--name"), operands[1]), Chart: chart, Version: c.Option("--version")}
+	rel := deployment.Release{At: c.At, Hint: cmp.Or(c.Option("--name"), operands[1]), Chart: chart, Version: c.Option("--version")}
 	rel.Name, rel.Namespace = rel.Hint, c.Option("-n", "--namespace")
 	if alias, name, _ := strings.Cut(chart, "/"); c.Option("--repo") != "" {
 		rel.Chart = c.Option("--repo") + "/" + chart

@@ -19,11 +19,11 @@ import (
 
 // localChart is a chart or a dependency with the values that it gets.
 type localChart struct {
-	deploy.Release        // its folder is zero if only a repository has the chart
-	name           string // its alias, if it has one
-	metadata       *source.Tree
-	children       []*localChart
-	disabled       []*localChart // the other dependencies, each at the value that disables it
+	deployment.Release        // its folder is zero if only a repository has the chart
+	name               string // its alias, if it has one
+	metadata           *source.Tree
+	children           []*localChart
+	disabled           []*localChart // the other dependencies, each at the value that disables it
 }
 
 // ChartTemplate says that a file is a template of a chart. The whole chart is then read in its place.
@@ -58,7 +58,7 @@ func (r *Reader) bitnamiCopy(chart source.Place) string {
 
 // chartOfValues returns the chart for which a values file is: one that was given, the one in or above its folder, or one
 // nearby that is named after its product.
-func (r *Reader) chartOfValues(rel deploy.Release) source.Place {
+func (r *Reader) chartOfValues(rel deployment.Release) source.Place {
 	own := r.nearby.ChartAbove(rel.At, "", 2)
 	if len(r.ChartFiles) > 0 && own.IsZero() {
 		return r.ChartFiles[0]
@@ -77,12 +77,12 @@ func (r *Reader) chartOfValues(rel deploy.Release) source.Place {
 }
 
 // inParent returns the release of the chart that contains that of rel in its folder charts and installs it, or else rel.
-func (r *Reader) inParent(rel deploy.Release) deploy.Release {
+func (r *Reader) inParent(rel deployment.Release) deployment.Release {
 	folder, err := filepath.Abs(filepath.Dir(rel.Folder.File))
 	if rel.Folder.IsZero() || err != nil || filepath.Base(filepath.Dir(folder)) != "charts" {
 		return rel
 	}
-	parent := &localChart{Release: deploy.Release{At: rel.At, Folder: r.nearby.ChartIn(rel.Folder, "../..")}}
+	parent := &localChart{Release: deployment.Release{At: rel.At, Folder: r.nearby.ChartIn(rel.Folder, "../..")}}
 	if parent.Folder.IsZero() {
 		return rel
 	}
@@ -91,7 +91,7 @@ func (r *Reader) inParent(rel deploy.Release) deploy.Release {
 	switch installs := slices.ContainsFunc(parent.children, func(c *localChart) bool { return source.SameFile(c.Folder.File, rel.Folder.File) }); {
 	case installs && own:
 		r.Log.Warn(parent.Folder, "", "the given chart is a subchart of this one, which was read with its values")
-		return deploy.Release{At: rel.At, Hint: rel.Hint, Folder: parent.Folder}
+		return deployment.Release{At: rel.At, Hint: rel.Hint, Folder: parent.Folder}
 	case installs:
 		r.Log.Unread("", parent.Folder, "", "the given chart is a subchart of this one, whose values were not read; pass them instead if you install it")
 	default:
@@ -114,7 +114,7 @@ func (r *Reader) load(c *localChart, depth int) {
 		return
 	}
 	r.Out.Releases++
-	if depth == source.MaxDepth || r.Out.Releases > deploy.MaxReleases {
+	if depth == source.MaxDepth || r.Out.Releases > deployment.MaxReleases {
 		return
 	}
 	var folders []source.Place
@@ -231,7 +231,7 @@ func (c *localChart) isZooKeeper() bool {
 
 // readLocal reads a release whose chart is among the user's files. It reports false if that told nothing, so that only the
 // keys of the values are left to go by.
-func (r *Reader) readLocal(rel *deploy.Release) bool {
+func (r *Reader) readLocal(rel *deployment.Release) bool {
 	root, warnings := &localChart{Release: *rel}, len(r.Log.Warnings)
 	r.load(root, 0)
 	rel.Values, r.Files.Used[source.Place{File: source.Resolve(rel.Folder, "values.yaml"), Line: 1, Col: 1}] = root.Values, true
@@ -333,7 +333,7 @@ var releaseKind = lazyregexp.New(` HelmRelease$|^argoproj\.io Application$`)
 
 // RenderFolder returns the resources of the chart in a folder, with its own values.
 func (r *Reader) RenderFolder(folder string) []*source.Tree {
-	chart := &localChart{Release: deploy.Release{Folder: source.Place{File: filepath.Join(folder, "Chart.yaml"), Line: 1, Col: 1}}}
+	chart := &localChart{Release: deployment.Release{Folder: source.Place{File: filepath.Join(folder, "Chart.yaml"), Line: 1, Col: 1}}}
 	r.load(chart, 0)
 	resources, _ := r.render(chart)
 	return resources

@@ -18,7 +18,7 @@ import (
 // Read reads the resources.
 func (r *Reader) Read() {
 	r.applyAutoscalers()
-	namespaces, split := map[*deploy.Machine]string{}, false
+	namespaces, split := map[*deployment.Machine]string{}, false
 	for i := 0; i < len(r.manifests.Resources()); i++ { // a node pool can add its cluster
 		t := r.manifests.Resources()[i]
 		r.Work.Check(work.KubernetesResource{Content: t})
@@ -113,14 +113,14 @@ func (r *Reader) unmountedFiles() {
 
 // splitNamespaces makes the servers of each namespace a cluster, although their names are the same. The coordinators in
 // a namespace without brokers belong to each cluster that has none of its own.
-func (r *Reader) splitNamespaces(namespaces map[*deploy.Machine]string) {
+func (r *Reader) splitNamespaces(namespaces map[*deployment.Machine]string) {
 	var clusters []string
 	for _, m := range r.Out.Machines {
 		if namespace, ok := namespaces[m]; ok && m.Role == "broker" {
 			clusters = source.Distinct(append(clusters, namespace))
 		}
 	}
-	var out []*deploy.Machine
+	var out []*deployment.Machine
 	for _, m := range r.Out.Machines {
 		namespace, ok := namespaces[m]
 		if ok {
@@ -131,7 +131,7 @@ func (r *Reader) splitNamespaces(namespaces map[*deploy.Machine]string) {
 			continue
 		}
 		for _, name := range clusters {
-			if !slices.ContainsFunc(r.Out.Machines, func(own *deploy.Machine) bool { return own.Role == m.Role && namespaces[own] == name }) {
+			if !slices.ContainsFunc(r.Out.Machines, func(own *deployment.Machine) bool { return own.Role == m.Role && namespaces[own] == name }) {
 				shared := *m
 				shared.Cluster, out = name, append(out, &shared)
 			}
@@ -145,8 +145,10 @@ func (r *Reader) splitNamespaces(namespaces map[*deploy.Machine]string) {
 func (r *Reader) neighbouringCoordinators() {
 	for _, pair := range [][2]string{{"zookeeper", "zookeeper.connect"}, {"namesrv", "namesrvAddr"}} {
 		role, setting := pair[0], pair[1]
-		i := slices.IndexFunc(r.Out.Machines, func(m *deploy.Machine) bool { return m.InKubernetes && slices.Concat(m.Defaults, m.Items).Has(setting) })
-		if i < 0 || slices.ContainsFunc(r.Out.Machines, func(m *deploy.Machine) bool { return m.Role == role }) {
+		i := slices.IndexFunc(r.Out.Machines, func(m *deployment.Machine) bool {
+			return m.InKubernetes && slices.Concat(m.Defaults, m.Items).Has(setting)
+		})
+		if i < 0 || slices.ContainsFunc(r.Out.Machines, func(m *deployment.Machine) bool { return m.Role == role }) {
 			continue
 		}
 		address := slices.Concat(r.Out.Machines[i].Defaults, r.Out.Machines[i].Items).Get(setting)
@@ -165,7 +167,7 @@ func (r *Reader) neighbouringCoordinators() {
 
 // oneVariant chooses among the definitions of a broker's coordinators, if they agree on the name and the number of
 // replicas. It takes the one whose path is most like the broker's, as zookeeper-dev is like kafka-dev.
-func (r *Reader) oneVariant(broker *deploy.Machine, variants []*source.Tree) []*source.Tree {
+func (r *Reader) oneVariant(broker *deployment.Machine, variants []*source.Tree) []*source.Tree {
 	if len(variants) == 0 || slices.ContainsFunc(variants, func(t *source.Tree) bool {
 		return source.NameOf(t) != source.NameOf(variants[0]) || t.Num(1, "spec", "replicas") != variants[0].Num(1, "spec", "replicas")
 	}) {
@@ -191,8 +193,8 @@ func pathDistance(a, b source.Place) int {
 
 // answersAt says that one of the addresses in a list names a workload, or a Service that selects its pods.
 func (r *Reader) answersAt(workload *source.Tree, addresses string) bool {
-	return slices.ContainsFunc(deploy.HostsOf(addresses), func(host string) bool {
-		name := deploy.ShortHost(host)
+	return slices.ContainsFunc(deployment.HostsOf(addresses), func(host string) bool {
+		name := deployment.ShortHost(host)
 		services := slices.Concat(r.manifests.Resources(), r.manifests.Neighbours(), r.manifests.ResourcesIn(filepath.Dir(workload.At.File)))
 		return name == source.NameOf(workload) || name == workload.Str("spec", "serviceName") ||
 			manifest.Selects(cmp.Or(source.Only(services, manifest.IsNamed("Service", name))...), workload)
@@ -204,7 +206,7 @@ func (r *Reader) answersAt(workload *source.Tree, addresses string) bool {
 func (r *Reader) checkFurtherServers() {
 	stem := func(name string) string { return strings.ToLower(serverNumber.ReplaceAllString(name, "")) }
 	for _, t := range source.Only(r.manifests.Neighbours(), func(t *source.Tree) bool { return source.WorkloadKind.MatchString(t.Str("kind")) }) {
-		i := slices.IndexFunc(r.Out.Machines, func(m *deploy.Machine) bool {
+		i := slices.IndexFunc(r.Out.Machines, func(m *deployment.Machine) bool {
 			return m.InKubernetes && m.Role == "broker" && stem(m.Name) == stem(source.NameOf(t))
 		})
 		if i >= 0 && !slices.ContainsFunc(r.manifests.Resources(), func(given *source.Tree) bool {
@@ -258,11 +260,11 @@ func (r *Reader) workload(t *source.Tree) {
 			continue
 		}
 		m := r.Out.Machines[before]
-		if m.Disk == deploy.DiskKept {
+		if m.Disk == deployment.DiskKept {
 			r.manifests.CheckVolumes(t, c, m)
 		}
 		for _, m := range r.Out.Machines[before:] {
-			r.Out.Pods = append(r.Out.Pods, deploy.Pods{Workload: t, Container: c, Machine: m})
+			r.Out.Pods = append(r.Out.Pods, deployment.Pods{Workload: t, Container: c, Machine: m})
 		}
 	}
 }

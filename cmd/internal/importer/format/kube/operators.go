@@ -19,11 +19,11 @@ import (
 // This file reads the resources of Kubernetes operators.
 
 // machineOf returns the machine that a resource describes. spec holds its replicas and resources.
-func (r *Reader) machineOf(t, spec *source.Tree, model, role string) *deploy.Machine {
-	m := &deploy.Machine{Model: model, Role: role, Name: source.NameOf(t), Style: product.YamlStyle, Counted: true, At: t.At}
+func (r *Reader) machineOf(t, spec *source.Tree, model, role string) *deployment.Machine {
+	m := &deployment.Machine{Model: model, Role: role, Name: source.NameOf(t), Style: product.YamlStyle, Counted: true, At: t.At}
 	r.SetCount(m, spec.Get("replicas"), 1)
-	m.Resources = deploy.LimitsOf(spec.Get("resources"))
-	m.Volumes = []deploy.Volume{{t.Str("kind"): m.Name, "namespace": source.NamespaceOf(t)}} // operators name their claims after the resource
+	m.Resources = deployment.LimitsOf(spec.Get("resources"))
+	m.Volumes = []deployment.Volume{{t.Str("kind"): m.Name, "namespace": source.NamespaceOf(t)}} // operators name their claims after the resource
 	return m
 }
 
@@ -101,17 +101,17 @@ func (r *Reader) koperator(t *source.Tree) {
 			m.Items, m.InKubernetes = append(m.Items, source.Item{Name: "zookeeper.connect",
 				Value: strings.Join(servers.Texts(), ","), At: servers.At, As: "zkAddresses"}), true
 		}
-		m.Resources = deploy.LimitsOf(config.Get("resourceRequirements"))
-		m.Disk, m.Disks = deploy.DiskKept, len(config.Items("storageConfigs"))
+		m.Resources = deployment.LimitsOf(config.Get("resourceRequirements"))
+		m.Disk, m.Disks = deployment.DiskKept, len(config.Items("storageConfigs"))
 		m.Volumes[0]["id"] = broker.Str("id")
 		for _, storage := range config.Items("storageConfigs") {
 			m.Space, _ = source.BytesOf(storage.Str("pvcSpec", "resources", "requests", "storage"))
 			if !storage.Has("pvcSpec") {
-				m.Disk = deploy.DiskLost
+				m.Disk = deployment.DiskLost
 			}
 		}
-		m.Place(deploy.PlacementOf(config).WithRacks(spec.Get("rackAwareness"), cmp.Or(slices.DeleteFunc(spec.Get("rackAwareness", "labels").Texts(),
-			func(label string) bool { return !deploy.IsZoneLabel(label) })...)))
+		m.Place(deployment.PlacementOf(config).WithRacks(spec.Get("rackAwareness"), cmp.Or(slices.DeleteFunc(spec.Get("rackAwareness", "labels").Texts(),
+			func(label string) bool { return !deployment.IsZoneLabel(label) })...)))
 		r.Out.Machines = append(r.Out.Machines, m)
 	}
 	r.Log.AccountForKeys("kafka", spec, koperatorKeys)
@@ -131,7 +131,7 @@ func (r *Reader) confluent(t *source.Tree) {
 		m := r.machineOf(t, spec, "kafka", role)
 		m.Cluster, m.Style, m.ConfigAt = cluster, product.PropertiesStyle, spec.PlaceOf("configOverrides")
 		m.Version, m.Under = product.ImageVersion("kafka", spec.Get("image", "application")), "spec.configOverrides.server"
-		m.Resources = deploy.LimitsOf(spec.Get("podTemplate", "resources"))
+		m.Resources = deployment.LimitsOf(spec.Get("podTemplate", "resources"))
 		if role == "broker" {
 			m.Defaults = defaults.Items(strings.ReplaceAll(defaults.Settings, "$1", factor), t.At)
 		}
@@ -145,13 +145,13 @@ func (r *Reader) confluent(t *source.Tree) {
 		if roles != "" {
 			m.Items = append(m.Items, source.Item{Name: "process.roles", Value: roles, At: t.At})
 		}
-		m.Disk = deploy.DiskKept
+		m.Disk = deployment.DiskKept
 		m.Space, _ = source.BytesOf(spec.Str("dataVolumeCapacity"))
 		racks := spec.Get("rackAssignment")
-		m.Place(deploy.PlacementOf(spec.Get("podTemplate")).WithRacks(racks,
+		m.Place(deployment.PlacementOf(spec.Get("podTemplate")).WithRacks(racks,
 			source.Words(racks.Get("nodeLabels"))+strings.Repeat(" zone", min(1, max(0, racks.Num(0, "availabilityZoneCount"))))))
 		if n := racks.Num(0, "availabilityZoneCount"); n > 0 {
-			m.Placement.Zones = deploy.ZoneNames(n)
+			m.Placement.Zones = deployment.ZoneNames(n)
 		}
 		r.AddServers(m)
 		spec.Get("configOverrides", "server").MarkRead()
@@ -193,7 +193,7 @@ func (r *Reader) rabbitOperator(t *source.Tree) {
 		r.SetCount(m, count, 1)
 	}
 	if !spec.Has("resources") {
-		m.Resources = deploy.Resources{Memory: 2 << 30, MilliCPU: 2000} // the operator's default
+		m.Resources = deployment.Resources{Memory: 2 << 30, MilliCPU: 2000} // the operator's default
 	}
 	m.Version = product.ImageVersion("rabbitmq", spec.Get("image"))
 	if !spec.Has("image") {
@@ -214,13 +214,13 @@ func (r *Reader) rabbitOperator(t *source.Tree) {
 		m.Items = append(m.Items, native.ReadErlang(&r.Log.Notes, conf.Text, conf.From)...)
 	}
 	pod := spec.Get("override", "statefulSet", "spec", "template", "spec")
-	m.Disk, m.Space = deploy.DiskKept, 10<<30 // the operator's default
+	m.Disk, m.Space = deployment.DiskKept, 10<<30 // the operator's default
 	if size, ok := source.BytesOf(spec.Str("persistence", "storage")); ok && size == 0 {
-		m.Disk, m.Space = deploy.DiskLost, 0
+		m.Disk, m.Space = deployment.DiskLost, 0
 	} else if ok {
 		m.Space = size
 	}
-	m.Place(deploy.PlacementOf(cmp.Or(spec, t).Overlay(pod)))
+	m.Place(deployment.PlacementOf(cmp.Or(spec, t).Overlay(pod)))
 	env := source.Items{}
 	if conf := spec.Get("rabbitmq", "envConfig"); conf != nil {
 		env = native.ReadConf(r.Log.Quiet(), conf.Text, conf.From)
@@ -229,9 +229,9 @@ func (r *Reader) rabbitOperator(t *source.Tree) {
 	if server.Has("image") {
 		m.Version = product.ImageVersion("rabbitmq", server.Get("image"))
 	}
-	m.Resources, m.DiskClass = deploy.LimitsOf(server.Get("resources")).Or(m.Resources), spec.Str("persistence", "storageClassName")
+	m.Resources, m.DiskClass = deployment.LimitsOf(server.Get("resources")).Or(m.Resources), spec.Str("persistence", "storageClassName")
 	env = r.manifests.PodVariables(t, env, server.Items("env"))
-	m.TLS = deploy.TLS{Clients: spec.Peek("tls").Str("disableNonTLSListeners") == "true", Servers: deploy.TLSOfOptions(env).Servers}
+	m.TLS = deployment.TLS{Clients: spec.Peek("tls").Str("disableNonTLSListeners") == "true", Servers: deployment.TLSOfOptions(env).Servers}
 	r.rabbitEnvironment(m, env)
 	defined := r.rabbitVolumes(t, pod, m)
 	if conf := spec.Get("rabbitmq", "additionalConfig"); slices.ContainsFunc(m.Items, func(it source.Item) bool {
@@ -248,7 +248,7 @@ func (r *Reader) rabbitOperator(t *source.Tree) {
 }
 
 // rabbitEnvironment adds the settings that the variables of a RabbitmqCluster make.
-func (r *Reader) rabbitEnvironment(m *deploy.Machine, env source.Items) {
+func (r *Reader) rabbitEnvironment(m *deployment.Machine, env source.Items) {
 	m.Items = append(m.Items, image.RabbitVariables(env, &product.Preset{})...)
 	for _, it := range env {
 		if strings.HasSuffix(it.Name, "FEATURE_FLAGS") || strings.HasSuffix(it.Name, "MNESIA_DIR") || strings.HasSuffix(it.Name, "MNESIA_BASE") {
@@ -271,7 +271,7 @@ func (r *Reader) rabbitSidecars(pod, server *source.Tree) {
 }
 
 // changesNode matches the commands of a further container that change a node's queues, settings or data.
-var changesNode = lazyregexp.New(deploy.CreatesState.String() + `|\brm\s|force_(load|boot)|(rabbitmq|advanced)\.conf|conf\.d`)
+var changesNode = lazyregexp.New(deployment.CreatesState.String() + `|\brm\s|force_(load|boot)|(rabbitmq|advanced)\.conf|conf\.d`)
 
 var defaultImage = lazyregexp.New(`(?:default|DEFAULT_RABBITMQ_IMAGE\s+value): +"?([\w./-]*rabbitmq:\d[\w.-]*)`)
 
@@ -301,12 +301,12 @@ func (r *Reader) operatorImage(p *product.Preset, near source.Place) *source.Tre
 }
 
 // rabbitVolumes reads the volumes that a RabbitmqCluster adds or replaces. It reports whether they hold definitions.
-func (r *Reader) rabbitVolumes(t, pod *source.Tree, m *deploy.Machine) (defined bool) {
+func (r *Reader) rabbitVolumes(t, pod *source.Tree, m *deployment.Machine) (defined bool) {
 	for _, volume := range pod.Items("volumes") {
-		v := deploy.Mount{Target: "/etc/rabbitmq/conf.d"}
+		v := deployment.Mount{Target: "/etc/rabbitmq/conf.d"}
 		r.manifests.PodVolume(t, &v, volume, "")
 		if volume.Str("name") == "persistence" && !v.Durable {
-			m.Disk = deploy.DiskLost
+			m.Disk = deployment.DiskLost
 		}
 		if v.Files != nil && len(v.Files) == 0 && strings.HasPrefix(v.Source, "ConfigMap") && !image.HarmlessMount.MatchString(v.Source) {
 			r.Files.NotFound("rabbitmq", volume.At, "", v.Source)
@@ -352,7 +352,7 @@ func (r *Reader) topology(t *source.Tree, kind string) {
 		b.SetExchange(spec.Str("name"), spec.Str("type"))
 	case "Binding":
 		if spec.Str("destinationType") == "queue" {
-			b.Bindings = append(b.Bindings, deploy.Binding{Vhost: spec.Str("vhost"), Exchange: spec.Str("source"),
+			b.Bindings = append(b.Bindings, deployment.Binding{Vhost: spec.Str("vhost"), Exchange: spec.Str("source"),
 				Queue: spec.Str("destination"), Key: spec.Str("routingKey")})
 		}
 	}
@@ -363,13 +363,13 @@ func (r *Reader) rocketOperator(t *source.Tree, kind string) {
 	spec := t.Get("spec")
 	m := r.machineOf(t, spec, "rocketmq", map[string]string{"Broker": "broker", "NameService": "namesrv", "Controller": "controller"}[kind])
 	m.Style = product.PropertiesStyle
-	m.Place(deploy.PlacementOf(spec))
+	m.Place(deployment.PlacementOf(spec))
 	r.SetCount(m, spec.Get("size"), 1)
 	m.Version = product.ImageVersion("rocketmq", cmp.Or(spec.Get("brokerImage"), spec.Get("nameServiceImage"), spec.Get("controllerImage")))
-	m.Disk = deploy.DiskKept
+	m.Disk = deployment.DiskKept
 	switch spec.Str("storageMode") {
 	case "EmptyDir":
-		m.Disk = deploy.DiskLost
+		m.Disk = deployment.DiskLost
 	case "HostPath":
 		if kind == "Broker" && m.Placement.Node == "" {
 			r.Log.Warn(spec.PlaceOf("storageMode"), "storageMode", "the data stays on one node, so a pod that moves to another node starts without it")
@@ -398,7 +398,7 @@ func (r *Reader) rocketOperator(t *source.Tree, kind string) {
 			r.Files.Used[conf.From] = true
 			m.Items, m.ConfigAt = r.Log.ReadProperties(conf.Text, conf.From), conf.At
 		} else if name != "" {
-			r.Out.Missing = append(r.Out.Missing, deploy.Missing{At: v.At, File: "ConfigMap " + name, Machine: m})
+			r.Out.Missing = append(r.Out.Missing, deployment.Missing{At: v.At, File: "ConfigMap " + name, Machine: m})
 		}
 	}
 	r.replicationMode(m, spec)
@@ -413,7 +413,7 @@ func (r *Reader) rocketOperator(t *source.Tree, kind string) {
 
 // replicationMode reads the key by which RocketMQ's operator up to 0.2.1 chooses the role of masters: SYNC gives
 // SYNC_MASTER, and anything else the default (brokerGenConfig.sh). 0.3.0 replaces it by a file in the required key volumes.
-func (r *Reader) replicationMode(m *deploy.Machine, spec *source.Tree) {
+func (r *Reader) replicationMode(m *deployment.Machine, spec *source.Tree) {
 	switch mode := spec.Get("replicationMode"); {
 	case source.Unset(mode.Str()) && !spec.Has("volumes"):
 		r.Log.Undetermined("rocketmq", mode.At, "replicationMode")

@@ -42,7 +42,7 @@ func (r *Reader) tabulatedOperator(t *source.Tree, p *product.Preset) bool {
 var tabulatedKeys = source.AnyOf(`deletionPolicy clusterDef\w* componentSpecs podTemplate halted storage \w+Policy`)
 
 // tabulatedServers returns the servers of a group. A key of the group counts before one of the mappings around it.
-func (r *Reader) tabulatedServers(t *source.Tree, model string, group []*source.Tree) *deploy.Machine {
+func (r *Reader) tabulatedServers(t *source.Tree, model string, group []*source.Tree) *deployment.Machine {
 	get := func(paths ...string) (found *source.Tree) {
 		for _, level := range group {
 			for _, path := range paths {
@@ -55,14 +55,14 @@ func (r *Reader) tabulatedServers(t *source.Tree, model string, group []*source.
 	m.At, m.Cluster, m.Style = group[0].At, r.manifests.ClusterName(t),
 		map[string]product.Style{"kafka": product.PropertiesStyle, "rabbitmq": product.ConfStyle}[model]
 	m.Version = product.PlainVersion(model, get("version", "serviceVersion", "image.productVersion"))
-	m.Place(deploy.PlacementOf(cmp.Or(get("podTemplate.spec", "schedulingPolicy", "config"), group[0])))
+	m.Place(deployment.PlacementOf(cmp.Or(get("podTemplate.spec", "schedulingPolicy", "config"), group[0])))
 	size := cmp.Or(get("storage.resources.requests.storage", "config.resources.storage.logDirs.capacity"),
 		cmp.Or(get("volumeClaimTemplates").Items()...).Get("spec", "resources", "requests", "storage"))
 	m.Space, _ = source.BytesOf(size.Str())
 	if get("storageType").Str() == "Ephemeral" {
-		m.Disk = deploy.DiskLost
+		m.Disk = deployment.DiskLost
 	} else if size != nil {
-		m.Disk = deploy.DiskKept
+		m.Disk = deployment.DiskKept
 	}
 	for _, level := range slices.Backward(group) {
 		for _, file := range level.Pairs("configOverrides") {

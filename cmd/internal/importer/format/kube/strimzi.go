@@ -19,7 +19,7 @@ import (
 
 // storage reads Strimzi's storage: ephemeral, persistent-claim, or several of them. The claims are named after the cluster, the node
 // pool and the ID of the volume. A cluster without pools keeps its claims if it gets one that is named kafka.
-func storage(m *deploy.Machine, t *source.Tree, cluster, pool string) {
+func storage(m *deployment.Machine, t *source.Tree, cluster, pool string) {
 	volumes := t.Items("volumes")
 	if t.Str("type") != "jbod" || len(volumes) == 0 {
 		volumes = []*source.Tree{t}
@@ -29,11 +29,11 @@ func storage(m *deploy.Machine, t *source.Tree, cluster, pool string) {
 	for _, v := range volumes {
 		switch v.Str("type") {
 		case "ephemeral":
-			m.Disk = deploy.DiskLost
+			m.Disk = deployment.DiskLost
 		case "persistent-claim":
-			m.Disk = max(m.Disk, deploy.DiskKept)
+			m.Disk = max(m.Disk, deployment.DiskKept)
 			id := cmp.Or(v.Str("id"), source.UnknownValue)
-			m.Volumes = append(m.Volumes, deploy.Volume{"Kafka": cluster, "namespace": namespace, "KafkaNodePool": pool, "id": id})
+			m.Volumes = append(m.Volumes, deployment.Volume{"Kafka": cluster, "namespace": namespace, "KafkaNodePool": pool, "id": id})
 		}
 		if size, ok := source.BytesOf(v.Str("size")); ok && m.Space == 0 {
 			m.Space = size
@@ -58,7 +58,7 @@ func (r *Reader) strimzi(t *source.Tree) {
 	r.strimziVersion(t, spec, shared)
 	shared.Items = slices.DeleteFunc(shared.Items, func(it source.Item) bool { return r.strimziIgnores(it, shared.Version) })
 	storage(shared, spec.Get("storage"), shared.Name, "kafka")
-	shared.Place(deploy.PlacementOf(spec.Get("template", "pod")).WithRacks(spec.Get("rack"), spec.Str("rack", "topologyKey")))
+	shared.Place(deployment.PlacementOf(spec.Get("template", "pod")).WithRacks(spec.Get("rack"), spec.Str("rack", "topologyKey")))
 	usesPools, pools := r.strimziPools(t, spec, shared)
 	defer r.Log.AccountForKeys("kafka", t.Get("spec"), image.OperatorKeys)
 	for _, pool := range pools {
@@ -94,14 +94,14 @@ func (r *Reader) strimzi(t *source.Tree) {
 
 // strimziTLS returns what Strimzi encrypts: replication always, and clients if no listener is plain. Before its API v1beta2,
 // the listeners were a mapping.
-func strimziTLS(listeners *source.Tree) deploy.TLS {
+func strimziTLS(listeners *source.Tree) deployment.TLS {
 	plain := listeners.Has("plain") || listeners.Peek("external").Str("tls") == "false" ||
 		slices.ContainsFunc(listeners.Items(), func(l *source.Tree) bool { return l.Str("tls") != "true" })
-	return deploy.TLS{Clients: listeners != nil && !plain, Servers: true}
+	return deployment.TLS{Clients: listeners != nil && !plain, Servers: true}
 }
 
 // strimziVersion finds the version of Kafka that a resource runs.
-func (r *Reader) strimziVersion(t, spec *source.Tree, shared *deploy.Machine) {
+func (r *Reader) strimziVersion(t, spec *source.Tree, shared *deployment.Machine) {
 	shared.Version = product.PlainVersion("kafka", spec.Get("version"))
 	if !spec.Has("version") {
 		shared.Version = product.ImageVersion("kafka", spec.Get("image"))
@@ -123,7 +123,7 @@ func (r *Reader) strimziVersion(t, spec *source.Tree, shared *deploy.Machine) {
 }
 
 // strimziPools returns the annotation that switches node pools on or off, and the pools of a Kafka resource.
-func (r *Reader) strimziPools(t, spec *source.Tree, shared *deploy.Machine) (string, []*source.Tree) {
+func (r *Reader) strimziPools(t, spec *source.Tree, shared *deployment.Machine) (string, []*source.Tree) {
 	usesPools := t.Str("metadata", "annotations", "strimzi.io/node-pools")
 	pools := r.manifests.Matching(func(pool *source.Tree) bool {
 		own := (manifest.StrimziCluster(pool) == shared.Name && (source.NamespaceOf(pool) == source.NamespaceOf(t) || !r.manifests.HasNamesake(t))) ||
@@ -135,11 +135,11 @@ func (r *Reader) strimziPools(t, spec *source.Tree, shared *deploy.Machine) (str
 }
 
 // strimziZooKeeper adds the ZooKeeper servers of a Kafka resource. controls says that a node pool has controllers too.
-func (r *Reader) strimziZooKeeper(t *source.Tree, shared *deploy.Machine, controls bool, zk *source.Tree) {
+func (r *Reader) strimziZooKeeper(t *source.Tree, shared *deployment.Machine, controls bool, zk *source.Tree) {
 	m := r.machineOf(t, zk, "kafka", "zookeeper")
 	m.Cluster, m.Name, m.Items, m.At = shared.Cluster, shared.Name+"-zookeeper", zk.Settings("config"), zk.At
 	storage(m, zk.Get("storage"), shared.Name, "")
-	m.Place(deploy.PlacementOf(zk.Get("template", "pod")))
+	m.Place(deployment.PlacementOf(zk.Get("template", "pod")))
 	r.Out.Machines = append(r.Out.Machines, m)
 	if !controls {
 		for _, b := range r.Out.Machines { // node pools without controllers also work with ZooKeeper
@@ -176,7 +176,7 @@ func (r *Reader) strimziIgnores(it source.Item, kafka product.Version) bool {
 }
 
 // nodePool reads a KafkaNodePool. shared has what its Kafka resource says.
-func (r *Reader) nodePool(t *source.Tree, shared *deploy.Machine) {
+func (r *Reader) nodePool(t *source.Tree, shared *deployment.Machine) {
 	spec := t.Get("spec")
 	m := r.machineOf(t, spec, "kafka", "broker")
 	m.Cluster, m.Version, m.ConfigAt, m.Resources, m.TLS = shared.Cluster, shared.Version, shared.ConfigAt, m.Or(shared.Resources), shared.TLS
@@ -188,7 +188,7 @@ func (r *Reader) nodePool(t *source.Tree, shared *deploy.Machine) {
 	storage(m, spec.Get("storage"), cmp.Or(shared.Name, shared.Cluster), source.NameOf(t))
 	m.Place(shared.Placement)
 	if spec.Has("template", "pod") { // it replaces that of the cluster
-		m.Place(deploy.PlacementOf(spec.Get("template", "pod")))
+		m.Place(deployment.PlacementOf(spec.Get("template", "pod")))
 	}
 	if shared.Placement.RackAware {
 		m.Placement.RackAware, m.Placement.Spread, m.Placement.At = true, true, cmp.Or(m.Placement.At, shared.Placement.At)
@@ -208,5 +208,5 @@ func (r *Reader) orphanedPool(t *source.Tree) {
 		return
 	}
 	r.Files.NotFound("kafka", t.At, source.NameOf(t), "Kafka "+name)
-	r.nodePool(t, &deploy.Machine{Cluster: name})
+	r.nodePool(t, &deployment.Machine{Cluster: name})
 }

@@ -24,26 +24,26 @@ import (
 var knownModule = lazyregexp.New(`terraform-aws-modules/.*msk|cloudposse/.*msk`)
 
 // managed returns the brokers of a managed cluster, under a name that no other cluster has. fixed are arguments that cannot change.
-func (m *Module) managed(b *hclsyntax.Block, model string, fixed ...[]string) *deploy.Machine {
+func (m *Module) managed(b *hclsyntax.Block, model string, fixed ...[]string) *deployment.Machine {
 	name := b.Labels[len(b.Labels)-1]
 	if own := m.own(b, "cluster_name", "broker_name", "name").Str(); own != "" && !source.Unset(own) {
 		name = own
 	} else if name == "this" {
 		name = map[string]string{"kafka": "msk", "rabbitmq": "mq"}[model]
 	}
-	for i, first := 2, name; slices.ContainsFunc(m.r.Out.Machines, func(other *deploy.Machine) bool { return other.Cluster == name }); i++ {
+	for i, first := 2, name; slices.ContainsFunc(m.r.Out.Machines, func(other *deployment.Machine) bool { return other.Cluster == name }); i++ {
 		name = first + "-" + strconv.Itoa(i)
 	}
 	at := placeOfRange(b.TypeRange)
-	return &deploy.Machine{Model: model, Role: "broker", Name: name, Cluster: name, Counted: true, Disk: deploy.DiskKept, At: at,
-		Placement: deploy.Placement{Spread: true, RackAware: model == "kafka", Managed: true, At: at}, Volumes: []deploy.Volume{m.identify(b, fixed)}}
+	return &deployment.Machine{Model: model, Role: "broker", Name: name, Cluster: name, Counted: true, Disk: deployment.DiskKept, At: at,
+		Placement: deployment.Placement{Spread: true, RackAware: model == "kafka", Managed: true, At: at}, Volumes: []deployment.Volume{m.identify(b, fixed)}}
 }
 
 // service reads a cluster of a managed service that does not tell all about its brokers.
 func (m *Module) service(b *hclsyntax.Block, p *product.Preset) {
 	broker := m.managed(b, "kafka")
 	why := i18n.Textf("assumed: %s manages its brokers and their replication", p.Name)
-	broker.Count, broker.CountFrom, broker.CountWhy = deploy.AssumedZones, source.Assumed, why
+	broker.Count, broker.CountFrom, broker.CountWhy = deployment.AssumedZones, source.Assumed, why
 	broker.Defaults = p.Items(p.Settings, broker.At)
 	for _, it := range p.Items(p.Unconfigured, broker.At) {
 		it.From, it.Why = source.Assumed, why
@@ -54,7 +54,7 @@ func (m *Module) service(b *hclsyntax.Block, p *product.Preset) {
 		broker.Version = product.PlainVersion("kafka", written)
 	}
 	if zones := m.attribute(b.Body, "zones"); len(zones.Items()) > 0 { // each has brokers_count brokers
-		broker.Placement.Zones, broker.Placement.At = deploy.ZoneNames(len(zones.List)), zones.At
+		broker.Placement.Zones, broker.Placement.At = deployment.ZoneNames(len(zones.List)), zones.At
 		m.r.SetCount(broker, m.attribute(b.Body, "brokers_count"), 1)
 		broker.Count, broker.CountAt = broker.Count*len(zones.List), zones.At
 	} else if m.own(b, "availability").Str() == "SINGLE_ZONE" {
@@ -77,7 +77,7 @@ func (m *Module) amazonMQ(b *hclsyntax.Block) {
 	}
 	node, mode := m.managed(b, "rabbitmq", fixedInMQ...), m.own(b, "deployment_mode")
 	node.Style, node.Count, node.CountAt, node.Version = product.ConfStyle, 1, mode.Place(), product.PlainVersion("rabbitmq", m.own(b, "engine_version"))
-	node.Resources, node.TLS.Clients = deploy.InstanceType(m.own(b, "host_instance_type").Str()), true // it has only amqps
+	node.Resources, node.TLS.Clients = deployment.InstanceType(m.own(b, "host_instance_type").Str()), true // it has only amqps
 	if source.Unset(mode.Str()) {
 		m.r.Log.Undetermined("rabbitmq", mode.At, "deployment_mode")
 	}
@@ -90,7 +90,7 @@ func (m *Module) amazonMQ(b *hclsyntax.Block) {
 			From: source.Assumed, Why: i18n.T("assumed: no file sets it")}}
 		if p := product.PresetNamed("operator", "Amazon MQ"); models.CompareVersions(node.Version.Number, "4") < 0 {
 			m.r.Out.Definitions.At = cmp.Or(m.r.Out.Definitions.At, node.At)
-			m.r.Out.Definitions.Operator = append(m.r.Out.Definitions.Operator, &deploy.Policy{Name: "ha-all",
+			m.r.Out.Definitions.Operator = append(m.r.Out.Definitions.Operator, &deployment.Policy{Name: "ha-all",
 				Cluster: node.Cluster, Items: p.Items(p.Settings, mode.At), At: mode.At})
 		}
 	}
@@ -114,10 +114,10 @@ func (m *Module) cluster(b *hclsyntax.Block) {
 	if source := m.attribute(b.Body, "source"); b.Type == "module" && !knownModule.MatchString(source.Str()) {
 		m.r.Log.Unread("kafka", placeOfRange(b.TypeRange), name, "the module is not a known one, so only its arguments were read")
 	}
-	zones := deploy.AssumedZones
+	zones := deployment.AssumedZones
 	if subnets := m.attribute(b.Body, "client_subnets", "broker_node_client_subnets", "subnet_ids"); len(subnets.Items()) > 0 {
 		zones = len(subnets.List)
-		broker.Placement.Zones, broker.Placement.At = deploy.ZoneNames(zones), subnets.At
+		broker.Placement.Zones, broker.Placement.At = deployment.ZoneNames(zones), subnets.At
 	}
 	if perZone := m.attribute(b.Body, "broker_per_zone"); perZone != nil {
 		m.r.SetCount(broker, perZone, 1)
@@ -126,7 +126,7 @@ func (m *Module) cluster(b *hclsyntax.Block) {
 		m.r.SetCount(broker, cmp.Or(m.attribute(b.Body, "number_of_broker_nodes"), &source.Tree{Text: source.UnknownValue, At: broker.At}), zones)
 	}
 	if broker.Placement.Zones == nil && broker.Count%3 != 0 && broker.Count%2 == 0 { // MSK needs as many brokers in each zone
-		zones, broker.Placement.Zones = 2, deploy.ZoneNames(2)
+		zones, broker.Placement.Zones = 2, deployment.ZoneNames(2)
 		m.r.Log.Warn(broker.At, "client_subnets",
 			"the subnets are not known; two zones are assumed, because %d brokers cannot be spread evenly over three", broker.Count)
 	}
@@ -145,7 +145,7 @@ func (m *Module) cluster(b *hclsyntax.Block) {
 	broker.Version = product.PlainVersion("kafka", written)
 	instance := m.attribute(b.Body, "instance_type", "broker_node_instance_type", "broker_instance_type").Str()
 	express := strings.HasPrefix(instance, "express.")
-	broker.Resources, broker.TLS = deploy.InstanceType(instance), m.encryptionInTransit(b)
+	broker.Resources, broker.TLS = deployment.InstanceType(instance), m.encryptionInTransit(b)
 	broker.Volumes[0]["in_cluster"] = strconv.FormatBool(broker.TLS.Servers)
 	broker.DiskClass = m.attribute(b.Body, "volume_throughput").Str()
 	if source.Unset(written.Str()) {
@@ -172,15 +172,15 @@ func (m *Module) cluster(b *hclsyntax.Block) {
 }
 
 // encryptionInTransit returns what an MSK cluster encrypts. By default, that is all.
-func (m *Module) encryptionInTransit(b *hclsyntax.Block) deploy.TLS {
-	return deploy.TLS{
+func (m *Module) encryptionInTransit(b *hclsyntax.Block) deployment.TLS {
+	return deployment.TLS{
 		Clients: !strings.Contains(m.attribute(b.Body, "client_broker", "encryption_in_transit_client_broker").Str(), "PLAINTEXT"),
 		Servers: m.attribute(b.Body, "in_cluster", "encryption_in_transit_in_cluster", "encryption_in_cluster").Str() != "false",
 	}
 }
 
 // readServerProperties gives the brokers the settings of their MSK configuration.
-func (m *Module) readServerProperties(b *hclsyntax.Block, broker *deploy.Machine) {
+func (m *Module) readServerProperties(b *hclsyntax.Block, broker *deployment.Machine) {
 	properties := cmp.Or(m.own(b, "configuration_server_properties", "server_properties", "properties"),
 		m.configuration(b, "configuration_info", "arn", "aws_msk_configuration", "server_properties"))
 	if properties.Str() == source.UnknownValue {
@@ -196,8 +196,8 @@ func (m *Module) readServerProperties(b *hclsyntax.Block, broker *deploy.Machine
 }
 
 // addCoordinator adds the ZooKeeper servers or the controllers that MSK runs for a version.
-func (m *Module) addCoordinator(broker *deploy.Machine, name string, written *source.Tree) {
-	coordinator := &deploy.Machine{Model: "kafka", Role: "zookeeper", Name: "Amazon MSK", Cluster: name, Count: 3, Counted: true, At: broker.At,
+func (m *Module) addCoordinator(broker *deployment.Machine, name string, written *source.Tree) {
+	coordinator := &deployment.Machine{Model: "kafka", Role: "zookeeper", Name: "Amazon MSK", Cluster: name, Count: 3, Counted: true, At: broker.At,
 		CountFrom: source.FromOperator, CountWhy: i18n.Textf("the default of %s", "Amazon MSK")}
 	if strings.Contains(written.Str(), "kraft") || strings.HasPrefix(written.Str(), "4.") {
 		broker.Items = append(broker.Items, source.Item{Name: "process.roles", Value: "broker", At: written.At})

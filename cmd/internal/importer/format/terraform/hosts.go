@@ -44,7 +44,7 @@ func (m *Module) dockerContainer(b *hclsyntax.Block) {
 				invented = "true"
 			}
 			volumes.List = append(volumes.List,
-				source.Object(placeOfRange(body.SrcRange), "type", kind, "source", sourceName, "target", get("container_path", "target"), deploy.Invented, invented))
+				source.Object(placeOfRange(body.SrcRange), "type", kind, "source", sourceName, "target", get("container_path", "target"), deployment.Invented, invented))
 		case "networks_advanced":
 			aliases.List = append(aliases.List, get("aliases").Items()...)
 		case "upload":
@@ -98,7 +98,7 @@ func (m *Module) cloudContainer(b *hclsyntax.Block) {
 		c.Walk(func(t *source.Tree) {
 			if target := cmp.Or(t.Get("containerPath"), t.Get("mountPath"), t.Get("path")); target != nil && (t.Has("name") || t.Has("sourceVolume")) {
 				volumes.List = append(volumes.List,
-					source.Object(t.At, "type", "volume", "source", name+"-"+path.Base(target.Text), "target", target, deploy.Invented, "true"))
+					source.Object(t.At, "type", "volume", "source", name+"-"+path.Base(target.Text), "target", target, deployment.Invented, "true"))
 			}
 		})
 		entrypoint, command := c.Get("entryPoint"), c.Get("command")
@@ -107,7 +107,7 @@ func (m *Module) cloudContainer(b *hclsyntax.Block) {
 		}
 		m.r.containers.Open = true
 		m.r.containers.Services.Set(source.Key{Name: name, At: c.At,
-			Value: source.Object(c.At, "image", c.Get("image"), "environment", deploy.VariableList(env), "entrypoint", entrypoint,
+			Value: source.Object(c.At, "image", c.Get("image"), "environment", deployment.VariableList(env), "entrypoint", entrypoint,
 				"command", command, "volumes", volumes, "network_mode", namespace, "scale", m.taskCount(b))})
 		namespace = cmp.Or(namespace, &source.Tree{Text: "service:" + name, At: c.At})
 	}
@@ -215,7 +215,7 @@ func runsOnDestroy(provisioner *hclsyntax.Block) bool {
 // runScripts adds the servers that scripts start on each machine of a resource.
 func (m *Module) runScripts(b *hclsyntax.Block, scripts []provisioning) {
 	label := b.Labels[len(b.Labels)-1]
-	read := func(r *Reader) []*deploy.Machine {
+	read := func(r *Reader) []*deployment.Machine {
 		before, h := len(r.Out.Machines), r.hosts.NewHost(label+"-"+strconv.Itoa(m.r.startedHosts+1), scripts[0].From)
 		for _, script := range scripts {
 			h.NoteSteps(script.Text)
@@ -240,8 +240,8 @@ func (m *Module) runScripts(b *hclsyntax.Block, scripts []provisioning) {
 		preinstalled := notePackages(h)
 		h.ReadServers(true)
 		for _, server := range r.Out.Machines[before:] {
-			if preinstalled && server.Joins == deploy.JoinsNot && len(server.Items) == 0 { // the image has its settings
-				server.Joins = deploy.JoinsPerhaps
+			if preinstalled && server.Joins == deployment.JoinsNot && len(server.Items) == 0 { // the image has its settings
+				server.Joins = deployment.JoinsPerhaps
 			}
 		}
 		return r.Out.Machines[before:]

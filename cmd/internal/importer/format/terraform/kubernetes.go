@@ -19,7 +19,7 @@ import (
 // release reads a helm_release.
 func (m *Module) release(b *hclsyntax.Block) {
 	chart := m.own(b, "chart").Str()
-	rel := deploy.Release{At: placeOfRange(b.TypeRange), Version: m.own(b, "version").Str(), Pin: m.own(b, "version").Place(), Hint: m.own(b, "name").Str(),
+	rel := deployment.Release{At: placeOfRange(b.TypeRange), Version: m.own(b, "version").Str(), Pin: m.own(b, "version").Place(), Hint: m.own(b, "name").Str(),
 		Chart: m.own(b, "repository").Str() + "/" + chart}
 	rel.Name, rel.Namespace = rel.Hint, m.own(b, "namespace").Str()
 	if m.own(b, "repository") == nil {

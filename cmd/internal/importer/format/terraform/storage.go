@@ -21,8 +21,8 @@ var (
 )
 
 // identify returns the address and the name of a managed cluster, and some of its arguments.
-func (m *Module) identify(b *hclsyntax.Block, fixed [][]string) deploy.Volume {
-	v := deploy.Volume{"address": m.spellAddress(b), "name": m.own(b, "cluster_name", "broker_name", "service_name", "cluster_id").Str()}
+func (m *Module) identify(b *hclsyntax.Block, fixed [][]string) deployment.Volume {
+	v := deployment.Volume{"address": m.spellAddress(b), "name": m.own(b, "cluster_name", "broker_name", "service_name", "cluster_id").Str()}
 	if b.Type == "module" && v["name"] == "" {
 		v["name"] = m.own(b, "name").Str()
 	}

@@ -95,7 +95,7 @@ func (r *Reader) givenModule(at source.Place, files []source.File) {
 		return slices.ContainsFunc(files, func(f source.File) bool { return filepath.Clean(f.At.File) == filepath.Clean(b.TypeRange.Filename) })
 	}
 	read := func(selected func(*hclsyntax.Block) bool) {
-		r.containers = deploy.NewProject(at)
+		r.containers = deployment.NewProject(at)
 		m.deploy(selected, 0)
 		if len(r.containers.Services.Keys) > 0 {
 			r.Work.Add(work.Services{Project: r.containers})
@@ -122,7 +122,7 @@ func (m *Module) completes(b *hclsyntax.Block) bool {
 			clusters++
 		}
 	}
-	return b.Type == "resource" && clusters < 2 && slices.ContainsFunc(m.r.Out.Machines, func(server *deploy.Machine) bool {
+	return b.Type == "resource" && clusters < 2 && slices.ContainsFunc(m.r.Out.Machines, func(server *deployment.Machine) bool {
 		return (server.Model == "kafka" && topicType.MatchString(kind)) || (server.Model == "rabbitmq" && (kind == "rabbitmq_queue" || kind == "rabbitmq_policy"))
 	})
 }

@@ -122,7 +122,7 @@ func (m *Module) accountForVariableFiles(chosen source.Items) {
 		}
 
 		slices.SortFunc(parts, func(a, b source.Place) int { return a.Line - b.Line })
-		m.r.Log.UnreadParts("", parts, "", discover.UnreadVariables, source.Resolve(m.at, "*.tf"))
+		m.r.Log.UnreadParts("", parts, "", nearby.UnreadVariables, source.Resolve(m.at, "*.tf"))
 	}
 
 	if m.caller != nil {
