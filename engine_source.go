@@ -10,15 +10,16 @@ import "embed"
 //
 //go:embed go.mod
 //go:embed faults/*[^t].go faults/host.go faults/part.go
-//go:embed faults/faultkind/*[^t].go
 //go:embed internal/advice/*[^t].go internal/advice/environment.go
 //go:embed internal/advice/migration/*[^t].go
 //go:embed internal/advice/spelling/*[^t].go
 //go:embed internal/base/credential/*[^t].go
 //go:embed internal/base/i18n/*[^t].go internal/base/i18n/text.go
+//go:embed internal/base/interval/*[^t].go
 //go:embed internal/base/layout/*[^t].go internal/base/layout/text.go
 //go:embed internal/base/lazyregexp/*[^t].go
 //go:embed internal/base/plain/*[^t].go
+//go:embed internal/base/sliceutil/*[^t].go
 //go:embed internal/checker/*[^t].go internal/checker/count.go internal/checker/input.go internal/checker/inspect.go internal/checker/judgement.go internal/checker/nearest.go
 //go:embed internal/checker/autopsy/*[^t].go
 //go:embed internal/checker/impact/*[^t].go internal/checker/impact/impact.go internal/checker/impact/limit.go internal/checker/impact/select.go
@@ -90,7 +91,6 @@ import "embed"
 //go:embed models/rocketmq/wire/*[^t].go
 //go:embed models/workload/*[^t].go
 //go:embed models/workload/jepsen/*[^t].go
-//go:embed models/workload/lookup/*[^t].go
 //go:embed result/*[^t].go result/redact.go result/result.go result/text.go result/verdict.go
 //go:embed runner/*[^t].go runner/inspect.go runner/interrupt.go runner/judge_input.go runner/placement.go runner/probe_placement.go runner/result.go runner/throughput.go
 //go:embed scenarios/assumed.go scenarios/boot.go scenarios/cases.go scenarios/caveats.go scenarios/clients.go scenarios/decode.go scenarios/detach.go scenarios/digest.go scenarios/documents.go scenarios/encode.go scenarios/expect.go scenarios/faultkeys.go scenarios/faults.go scenarios/hardware.go scenarios/hints.go scenarios/implied.go scenarios/incidents.go scenarios/keys.go scenarios/library.go scenarios/lint.go scenarios/models.go scenarios/openmessaging.go scenarios/operations.go scenarios/problem.go scenarios/registry.go scenarios/rewrite.go scenarios/scenario.go scenarios/selectors.go scenarios/served.go scenarios/set.go scenarios/starter.go scenarios/steady.go scenarios/streams.go scenarios/systems.go scenarios/teaches.go scenarios/teaches_js.go scenarios/timeline.go scenarios/uses.go scenarios/vary.go scenarios/verbs.go scenarios/yaml.go scenarios/yamlerror.go scenarios/yamlversion.go scenarios/zones.go

@@ -64,6 +64,15 @@ type Spec struct {
 // Concerns says whether the entry is for a system.
 func (s *Spec) Concerns(system string) bool { return listed(s.Systems, system) }
 
+// AimsAtClients reports whether the fault selects only producers and consumers. Its action does not tell: to a client,
+// kill is the same as client-crash.
+func (s *Spec) AimsAtClients() bool {
+	mayBeServer := func(t Term) bool {
+		return t.Among != ClientHost && !strings.HasPrefix(t.Word, "producer") && !strings.HasPrefix(t.Word, "consumer")
+	}
+	return !s.Selector.Empty() && !slices.ContainsFunc(s.Selector.Terms, mayBeServer)
+}
+
 func listed(list []string, name string) bool {
 	for _, s := range list {
 		if s == name {

@@ -10,7 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/mqsim/mqsim/faults/faultkind"
+	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/serve"
 )
 
@@ -129,7 +129,7 @@ func (p *process) await() {
 func (p *process) heldDown() bool {
 	state, _ := p.c.server.State() // after the session there are no faults
 	return slices.ContainsFunc(state.Faults, func(f serve.Fault) bool {
-		return slices.Contains(f.Hosts, p.name) && faultkind.Of(f.Action).EndsProcess
+		return slices.Contains(f.Hosts, p.name) && faults.KindOf(f.Action).EndsProcess
 	})
 }
 

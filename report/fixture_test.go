@@ -44,7 +44,7 @@ func crashShapes() []shape {
 	}
 }
 
-const millis = 1_000_000
+const millis int64 = 1_000_000
 
 // run makes the result of a shape; stretch (ms) lengthens its outage, as another seed would.
 func (s shape) run(seed uint64, stretch int64) *result.Result {

@@ -17,9 +17,9 @@ func TestOpenMessagingSamplesTenSeconds(t *testing.T) {
 		}
 		return list
 	}
-	some := result.Spread{P95: result.Seconds(3_000_000), P99: result.Seconds(4_000_000)}
+	some := result.Spread{P95: result.Seconds[int64](3_000_000), P99: result.Seconds[int64](4_000_000)}
 	r := &result.Result{Series: &result.Series{
-		Step: result.Seconds(100_000_000), Due: steps(5), Acked: steps(4), Rejected: steps(1), Unknown: steps(0), Delivered: steps(4), Lag: steps(2),
+		Step: result.Seconds[int64](100_000_000), Due: steps(5), Acked: steps(4), Rejected: steps(1), Unknown: steps(0), Delivered: steps(4), Lag: steps(2),
 		Latencies: []result.Latencies{{Write: some, Read: some}, {Write: result.Spread{P99: result.Never}, Read: some}},
 	}}
 	got := testResultOf(r)
@@ -32,6 +32,6 @@ func TestOpenMessagingSamplesTenSeconds(t *testing.T) {
 
 	r.Series.Latencies = nil // as an earlier build saved it
 	r.Series.P50, r.Series.P99 = make([]result.Number, 150), make([]result.Number, 150)
-	r.Series.P99[120] = result.Seconds(9_000_000)
+	r.Series.P99[120] = result.Seconds[int64](9_000_000)
 	require.Equal(t, numbers{0, result.Int(9)}, testResultOf(r).Publish99s)
 }

@@ -16,7 +16,7 @@ func TestSpan(t *testing.T) {
 		n    result.Number
 		want string
 	}{
-		{0, "0 ms"}, {ms(420), "420 ms"}, {result.Seconds(250_000), "0.25 ms"}, {result.Seconds(4_200_000), "4.2 ms"},
+		{0, "0 ms"}, {ms(420), "420 ms"}, {result.Seconds[int64](250_000), "0.25 ms"}, {result.Seconds[int64](4_200_000), "4.2 ms"},
 		{ms(1000), "1.0 s"}, {ms(14_200), "14.2 s"}, {ms(153_400), "153 s"}, {result.Never, "∞"},
 	} {
 		require.Equal(t, c.want, released(span(c.n)))

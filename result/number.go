@@ -36,7 +36,7 @@ func Int(n int64) Number {
 }
 
 // Seconds turns nanoseconds of virtual time into seconds, rounded to the microsecond.
-func Seconds(ns int64) Number { return mulDiv(ns, 1, 1000) }
+func Seconds[T ~int64](ns T) Number { return mulDiv(int64(ns), 1, 1000) }
 
 // Ratio is a/b; Never if b is 0.
 func Ratio(a, b int64) Number { return mulDiv(a, million, b) }

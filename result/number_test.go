@@ -18,11 +18,11 @@ func TestNumberText(t *testing.T) {
 		{result.Int(30000), "30000"},
 		{result.Int(0), "0"},
 		{result.Int(-7), "-7"},
-		{result.Seconds(14_200_000_000), "14.2"},
-		{result.Seconds(4_200_000), "0.0042"},
-		{result.Seconds(499), "0"},
-		{result.Seconds(500), "0.000001"},
-		{result.Seconds(-500), "-0.000001"},
+		{result.Seconds[int64](14_200_000_000), "14.2"},
+		{result.Seconds[int64](4_200_000), "0.0042"},
+		{result.Seconds[int64](499), "0"},
+		{result.Seconds[int64](500), "0.000001"},
+		{result.Seconds[int64](-500), "-0.000001"},
 		{result.Ratio(2, 3), "0.666667"},
 		{result.Ratio(1, 0), "null"},
 		{result.Percent(1, 3), "33.333333"},
@@ -35,13 +35,13 @@ func TestNumberText(t *testing.T) {
 }
 
 func TestNumberFixed(t *testing.T) {
-	n := result.Seconds(14_251_000_000)
+	n := result.Seconds[int64](14_251_000_000)
 	require.Equal(t, "14", n.Fixed(0))
 	require.Equal(t, "14.3", n.Fixed(1))
 	require.Equal(t, "14.251000", n.Fixed(6))
-	require.Equal(t, "0.05", result.Seconds(50_000_000).Fixed(2))
-	require.Equal(t, "0.0", result.Seconds(-49_000_000).Fixed(1), "no minus zero")
-	require.Equal(t, "-0.05", result.Seconds(-50_000_000).Fixed(2))
+	require.Equal(t, "0.05", result.Seconds[int64](50_000_000).Fixed(2))
+	require.Equal(t, "0.0", result.Seconds[int64](-49_000_000).Fixed(1), "no minus zero")
+	require.Equal(t, "-0.05", result.Seconds[int64](-50_000_000).Fixed(2))
 }
 
 func TestParseNumberRejects(t *testing.T) {

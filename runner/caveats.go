@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/faults/faultkind"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/workload"
@@ -63,7 +62,9 @@ func (x *execution) movedKeys() []result.Text {
 // reusedClientID returns a note if a crashed orderly consumer of RocketMQ got its locks back because it kept its client ID.
 func (x *execution) reusedClientID() []result.Text {
 	for _, c := range x.driver.History().Consumers {
-		crashed := func(f *faults.Window) bool { return faultkind.Of(f.Action).Crashes && slices.Contains(f.Hosts, c.Name) }
+		crashed := func(f *faults.Window) bool {
+			return faults.KindOf(f.Action).Crashes && slices.Contains(f.Hosts, c.Name)
+		}
 		if set := x.driver.SettingsOf(c.Name); x.sys.Model == "rocketmq" && c.Orderly && !c.Gone && set != nil && !set.AtLeast("4.9.0") &&
 			!set.IsSet(models.ConsumerSection, "instanceName") && slices.ContainsFunc(x.inject.Windows, crashed) {
 			return []result.Text{i18n.T("a restarted consumer is assumed to keep its process ID, as in a container, and so its client ID. With another one, it would wait up to 60 s for its queue locks to expire")}

@@ -6,7 +6,6 @@ import (
 	"strconv"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/faults/faultkind"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/internal/checker/autopsy"
@@ -430,7 +429,7 @@ func (x *execution) audit() {
 // isStoppedForGood reports whether a permanent fault has ended a process of a host.
 func (x *execution) isStoppedForGood(host *sim.Host) bool {
 	return slices.ContainsFunc(x.inject.Windows, func(w *faults.Window) bool {
-		return w.Permanent && faultkind.Of(w.Action).EndsProcess && slices.Contains(w.Hosts, host.Name)
+		return w.Permanent && faults.KindOf(w.Action).EndsProcess && slices.Contains(w.Hosts, host.Name)
 	}) && slices.ContainsFunc(host.Services(), func(s *sim.Service) bool { return !s.Running() })
 }
 

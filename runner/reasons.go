@@ -5,6 +5,7 @@ import (
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/interval"
 	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/internal/checker/autopsy"
 	"github.com/mqsim/mqsim/internal/checker/ledger"
@@ -13,7 +14,6 @@ import (
 	"github.com/mqsim/mqsim/internal/explain/reasons"
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/internal/explain/timeline"
-	"github.com/mqsim/mqsim/models/workload/lookup"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -89,7 +89,7 @@ func (d *judged) explain() {
 		recorded = x.w
 	}
 	if c, ok := x.cluster.(reasons.Waiter); ok && recorded != nil && recorded.Steps() > 0 && !x.how.plain {
-		windows := lookup.NewPeriods(x.inject.Windows, func(f *faults.Window) (sim.Time, sim.Time) { return f.From, max(f.From, f.To) })
+		windows := interval.NewTree(x.inject.Windows, func(f *faults.Window) (sim.Time, sim.Time) { return f.From, max(f.From, f.To) })
 		run.Record = criticalpath.Read(recorded, c.Waits(), func(e *sim.DomainEvent) i18n.Text { return x.describeEvent(e, windows.Touching(e.At, e.At)) })
 	}
 	explainer := reasons.New(run, r)

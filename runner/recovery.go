@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/faults/faultkind"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -12,7 +11,7 @@ import (
 // converge and deliver every message.
 func (x *execution) needsRepair() bool {
 	lasting := slices.DeleteFunc(slices.Clone(x.inject.Windows), func(w *faults.Window) bool {
-		isUndone := !w.Permanent && !faultkind.Of(w.Action).Once
+		isUndone := !w.Permanent && !faults.KindOf(w.Action).Once
 		return isUndone || (!w.TookHold && !w.Absorbed)
 	})
 	if len(lasting) == 0 {
@@ -21,7 +20,7 @@ func (x *execution) needsRepair() bool {
 
 	// Replication is designed for a process that does not run at all. What a frozen server, a partial network partition or a
 	// damaged file leaves working depends on the details.
-	if slices.ContainsFunc(lasting, func(w *faults.Window) bool { return !faultkind.Of(w.Action).EndsProcess }) {
+	if slices.ContainsFunc(lasting, func(w *faults.Window) bool { return !faults.KindOf(w.Action).EndsProcess }) {
 		return true
 	}
 	c, ok := x.cluster.(models.Redundant)

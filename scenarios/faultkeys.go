@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/faults/faultkind"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
@@ -55,7 +54,7 @@ func (c *schedule) keys(o *object, f *faults.Spec, a *action) {
 	for _, key := range a.needs {
 		o.require(key, neededKeys[key])
 	}
-	if faultkind.Of(a.name).Once {
+	if faults.KindOf(a.name).Once {
 		for _, key := range []string{"duration", "permanent"} {
 			if o.has(key) {
 				o.fail(key, "does not apply to %s, which happens instantly and has no end", a.name)

@@ -28,7 +28,7 @@ func tableOf(model string) *models.Table {
 
 // The words of the language.
 
-// action is one row of the table of faults: how it is written. Package faultkind says what it does.
+// action is one row of the table of faults: how it is written. faults.KindOf says what it does.
 type action struct {
 	name   string
 	keys   []string // beside those of every fault

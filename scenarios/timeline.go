@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/faults/faultkind"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/sim"
@@ -90,7 +89,7 @@ func (t *timeline) fault(f *faults.Spec) {
 		who = f.Shape
 	}
 	r := row{label: fmt.Sprintf("%s: %s %s", f.Name, f.Action, who)}
-	once := faultkind.Of(f.Action).Once || (f.Action == "reset" && f.Duration == 0 && !f.Permanent)
+	once := faults.KindOf(f.Action).Once || (f.Action == "reset" && f.Duration == 0 && !f.Permanent)
 	if f.When != nil {
 		r.bar, r.note = string(t.empty()), t.when(f.When)
 	} else {

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/faults/faultkind"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
@@ -23,7 +22,7 @@ func Around(model []models.Cure, sc *scenarios.Scenario, sys *scenarios.System, 
 	loss := []string{"lost", "skipped"}
 	scaleOut, overloaded := moreConsumers(sc, sys)
 	expired := overloaded && !slices.ContainsFunc(r.Losses, func(l result.Loss) bool { return l.Cause != "retention" }) &&
-		!slices.ContainsFunc(sc.FaultsOf(sys.Name), func(f faults.Spec) bool { return faultkind.Of(f.Action).ShiftsClock })
+		!slices.ContainsFunc(sc.FaultsOf(sys.Name), func(f faults.Spec) bool { return faults.KindOf(f.Action).ShiftsClock })
 	against := func(m models.Cure, metrics ...string) models.Cure {
 		m.Against = append([]string{"read_lagging", "read_degraded"}, metrics...)
 		return m

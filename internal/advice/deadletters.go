@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/faults/faultkind"
 	"github.com/mqsim/mqsim/internal/advice/spelling"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
@@ -27,7 +26,7 @@ func deadLetterQueue(sc *scenarios.Scenario, sys *scenarios.System) models.Cure 
 		return models.Cure{}
 	}
 
-	crashes := slices.ContainsFunc(sc.FaultsOf(sys.Name), func(f faults.Spec) bool { return faultkind.AimsAtClients(&f) })
+	crashes := slices.ContainsFunc(sc.FaultsOf(sys.Name), func(f faults.Spec) bool { return f.AimsAtClients() })
 	for i := range sys.Streams {
 		s := &sys.Streams[i]
 		set := sys.Set.ForStream(s)

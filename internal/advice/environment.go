@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/faults/faultkind"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/blocker"
@@ -24,9 +23,9 @@ func supervisor(sc *scenarios.Scenario, sys *scenarios.System) models.Cure {
 		Noting("It helps only if the consumers do not crash again.")
 	m.Action = i18n.Textf("restarting a crashed consumer within %d s", int(restart/sim.Second))
 	for i, f := range sc.Faults {
-		kind := faultkind.Of(f.Action)
+		kind := faults.KindOf(f.Action)
 		isProducer := func(t faults.Term) bool { return strings.HasPrefix(t.Word, "producer") }
-		supervised := kind.Crashes && !kind.CutsPower && faultkind.AimsAtClients(&f) && !slices.ContainsFunc(f.Selector.Terms, isProducer)
+		supervised := kind.Crashes && !kind.CutsPower && f.AimsAtClients() && !slices.ContainsFunc(f.Selector.Terms, isProducer)
 		if supervised && !f.Permanent && f.Concerns(sys.Name) && (f.Duration == 0 || f.Duration >= 2*restart) {
 			m.Set = append(m.Set, fmt.Sprintf("/faults[%d].duration=%s", i, restart))
 		}
@@ -50,7 +49,7 @@ func withShorterSession(supervisor models.Cure, model []models.Cure) models.Cure
 // stopSlowServer returns the mitigation for one broker whose slow disk holds up the others.
 func stopSlowServer(sc *scenarios.Scenario, sys *scenarios.System, r *result.Result) models.Cure {
 	const noticed = 10 // seconds
-	i := slices.IndexFunc(r.Faults, func(f result.Fault) bool { return faultkind.Of(f.Action).SlowsDisk })
+	i := slices.IndexFunc(r.Faults, func(f result.Fault) bool { return faults.KindOf(f.Action).SlowsDisk })
 	if i < 0 || len(r.Faults) > 1 || len(r.Faults[i].Hosts) != 1 {
 		return models.Cure{}
 	}

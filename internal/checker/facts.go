@@ -5,7 +5,6 @@ import (
 
 	"github.com/mqsim/mqsim/internal/checker/ledger"
 	"github.com/mqsim/mqsim/models/workload"
-	"github.com/mqsim/mqsim/models/workload/lookup"
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -13,7 +12,7 @@ import (
 type facts struct {
 	*Input
 	h     *workload.History
-	index *lookup.Index
+	index *workload.Index
 	parts []workload.Part
 	cells *cells
 	lost  []sim.MsgID
@@ -53,7 +52,7 @@ type writeBase struct {
 }
 
 func newFacts(in *Input) *facts {
-	f := &facts{Input: in, h: in.History, index: lookup.New(in.History), parts: in.History.Parts(), cells: newCells(in), lost: in.History.Lost()}
+	f := &facts{Input: in, h: in.History, index: workload.NewIndex(in.History), parts: in.History.Parts(), cells: newCells(in), lost: in.History.Lost()}
 	f.subscribe()
 	f.assignSlots()
 	f.nameStreams()

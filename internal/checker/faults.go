@@ -6,7 +6,7 @@ import (
 	"sort"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/models/workload/lookup"
+	"github.com/mqsim/mqsim/internal/base/interval"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -37,7 +37,7 @@ func (in *Input) firstFault() (sim.Time, bool) {
 
 // failover is, for one fault, the time from its start to the end of the first full write outage that
 // contains its start, or begins within 1 s of it or while it holds. 0: none; never: it is open.
-func failover(f *FaultWindow, writes *lookup.Periods[gap, sim.Time]) sim.Time {
+func failover(f *FaultWindow, writes *interval.Tree[gap, sim.Time]) sim.Time {
 	for _, g := range writes.Touching(f.From, max(f.From+reach, f.To)) {
 		contains := g.from <= f.From && f.From < g.to
 		begins := g.from >= f.From && (g.from <= f.From+reach || g.from < f.To)
@@ -55,7 +55,7 @@ func failover(f *FaultWindow, writes *lookup.Periods[gap, sim.Time]) sim.Time {
 // failovers is the largest failover of the faults that a name selects; "" selects all faults, but no
 // operations. A fault with `every` has several windows under one name.
 func (in *Input) failovers(name string, writes []gap) (most sim.Time, found bool) {
-	outages := lookup.NewPeriods(writes, func(g gap) (sim.Time, sim.Time) { return g.from, g.to })
+	outages := interval.NewTree(writes, func(g gap) (sim.Time, sim.Time) { return g.from, g.to })
 	for i := range in.Faults {
 		f := &in.Faults[i]
 		if name == "" && f.Kind != Fault || name != "" && f.Name != name || !f.fired() {

@@ -1,7 +1,7 @@
 package checker
 
 import (
-	"github.com/mqsim/mqsim/faults/faultkind"
+	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/checker/autopsy"
 	"github.com/mqsim/mqsim/models"
@@ -162,5 +162,5 @@ func (f *FaultWindow) invalid(random bool) (reason i18n.Text) {
 
 // mayMiss reports whether a drawn fault or operation can find its target absent: a host, a process or a file.
 func (f *FaultWindow) mayMiss() bool {
-	return f.Kind == Operation || faultkind.Of(f.Action).MayMiss
+	return f.Kind == Operation || faults.KindOf(f.Action).MayMiss
 }

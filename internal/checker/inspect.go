@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/mqsim/mqsim/faults/faultkind"
+	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/sim"
@@ -289,7 +289,7 @@ func (f *facts) completeEnds(ends []int64) []int64 {
 
 // mayHaveOfflineLog reports whether a disk may hold a log that no broker serves at the end.
 func (f *facts) mayHaveOfflineLog() bool {
-	return !f.Stuck.IsZero() || slices.ContainsFunc(f.Faults, func(w FaultWindow) bool { return w.Permanent && !faultkind.Of(w.Action).WipesDisk })
+	return !f.Stuck.IsZero() || slices.ContainsFunc(f.Faults, func(w FaultWindow) bool { return w.Permanent && !faults.KindOf(w.Action).WipesDisk })
 }
 
 // places remembers which message was read at which offset. Offsets are dense in every broker that

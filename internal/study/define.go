@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"golang.org/x/text/width"
+
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 // termQuestion matches the ways to ask what a term means, and the term alone. One of its groups is the term.
@@ -68,7 +70,7 @@ func (t *Term) define(sentence string, m matches) matches {
 	case own == nil || !own.Covers(OnlyBrokerIn(sentence)):
 		return matches{cards: m.cards}
 	}
-	return matches{cards: appendNew([]*Card{own}, m.cards...)}
+	return matches{cards: sliceutil.AppendNew([]*Card{own}, m.cards...)}
 }
 
 func (t *Term) isSubjectOf(c *Card, sentence string) bool {

@@ -6,6 +6,7 @@ import (
 	"sync"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -38,7 +39,7 @@ var terms = sync.OnceValue(func() []*Term {
 		t := &Term{Name: r.text("term"), Meaning: r.text("meaning"), Everyday: r.value("everyday") != "", section: section, card: r.value("question")}
 		separates := func(c rune) bool { return strings.ContainsRune(",()|\uff0c", c) } // the last is the Chinese comma
 		for form := range strings.FieldsFuncSeq(t.Name.En+"|"+t.Name.Zh+"|"+r.value("also"), separates) {
-			t.Forms = appendNew(t.Forms, strings.TrimSpace(form))
+			t.Forms = sliceutil.AppendNew(t.Forms, strings.TrimSpace(form))
 		}
 		out = append(out, t)
 	}

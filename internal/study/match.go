@@ -4,6 +4,7 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/study/search"
 )
 
@@ -76,21 +77,10 @@ func matchCards(sentence string) matches {
 	}
 	for _, c := range ranked {
 		if c.chance >= relatedChance {
-			m.cards = appendNew(m.cards, c.Card)
+			m.cards = sliceutil.AppendNew(m.cards, c.Card)
 		}
 	}
 	return m
-}
-
-// appendNew appends the values that are neither zero nor in the list.
-func appendNew[T comparable](list []T, values ...T) []T {
-	var zero T
-	for _, v := range values {
-		if v != zero && !slices.Contains(list, v) {
-			list = append(list, v)
-		}
-	}
-	return list
 }
 
 // answers returns the leaders of each question in the sentence, provided that the best card for the whole sentence is
@@ -107,7 +97,7 @@ func (q query) answers(sentence string, ranked []candidate) []*Card {
 			continue
 		}
 		if own := p.rank(); len(own) > 0 && supports(own[0], ranked) {
-			cards = appendNew(cards, p.leaders(part, own)...)
+			cards = sliceutil.AppendNew(cards, p.leaders(part, own)...)
 		}
 	}
 	if !slices.Contains(cards, ranked[0].Card) {
@@ -120,9 +110,9 @@ func (q query) answers(sentence string, ranked []candidate) []*Card {
 func (q query) favourites(sentence string, ranked []candidate) []*Card {
 	cards := []*Card{ranked[0].Card}
 	if conjunction.MatchString(sentence) {
-		cards = appendNew(cards, secondSubject(ranked))
+		cards = sliceutil.AppendNew(cards, secondSubject(ranked))
 	}
-	return appendNew(cards, q.otherReading(ranked[0].Card))
+	return sliceutil.AppendNew(cards, q.otherReading(ranked[0].Card))
 }
 
 // leaders returns the favourites if together they have a clear lead, and otherwise nil.

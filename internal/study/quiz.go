@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -26,7 +27,7 @@ func (c *Card) Prediction(broker string) (p Prediction, ok bool) {
 		return p, false
 	}
 	for _, m := range figureName.FindAllStringSubmatch(c.fields.value("check"), -1) {
-		p.Systems, p.Metrics = appendNew(p.Systems, m[2]), appendNew(p.Metrics, m[3])
+		p.Systems, p.Metrics = sliceutil.AppendNew(p.Systems, m[2]), sliceutil.AppendNew(p.Metrics, m[3])
 	}
 	p.System = p.Systems[0]
 	choices := c.fields.text("choices")

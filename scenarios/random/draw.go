@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/mqsim/mqsim/faults/faultkind"
+	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -292,7 +292,7 @@ func (a *generator) fits(f *Fault) bool {
 // fault draws one fault of an action.
 func (a *generator) fault(action string) Fault {
 	f := Fault{Action: action}
-	if faultkind.Of(action).DisablesServer {
+	if faults.KindOf(action).DisablesServer {
 		f.down = "server"
 	}
 	f.At = 2000 + int64(a.Below(uint64(a.p.Duration-7000)))

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/faults/faultkind"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/serve"
 	"github.com/mqsim/mqsim/serve/gateway"
@@ -247,7 +246,7 @@ func (c *Campaign) place(one single, thousandths uint64) (s Schedule) {
 func (c *Campaign) bounded(s Schedule) Schedule {
 	isClient := func(host string) bool { return host == faults.AllClients || slices.Contains(c.g.Processes, host) }
 	for i, f := range s {
-		if !c.g.Unbounded && faultkind.Of(action(f.Command)).DisablesServer && !slices.ContainsFunc(f.Command.Hosts, isClient) {
+		if !c.g.Unbounded && faults.KindOf(action(f.Command)).DisablesServer && !slices.ContainsFunc(f.Command.Hosts, isClient) {
 			s[i].Command = afterRecovery(f.Command)
 		}
 	}

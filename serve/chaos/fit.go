@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/mqsim/mqsim/faults/faultkind"
+	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/serve"
 )
 
@@ -13,7 +13,7 @@ const catchUp = 3 * time.Second
 
 // recovery estimates the time from the end of a fault until the next one with after=recovery can start.
 func (c *Campaign) recovery(command serve.Command) time.Duration {
-	switch kind := faultkind.Of(command.Do); {
+	switch kind := faults.KindOf(command.Do); {
 	case kind.CutsPower && !kind.WipesDisk: // a wiped machine boots too, but counting that would change the schedules of a campaign
 		return c.g.osBoot + c.g.boot + catchUp
 	case kind.EndsProcess:

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/faults/faultkind"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/runner"
@@ -170,7 +169,7 @@ func (g *Generator) fromSweep(actions []string, rng *sim.Rand) (Schedule, error)
 		at := g.From + scale(max(f.At-2000, 0))
 		for i, before := range drawn { // servers that the sweep takes down in turn must not be down together
 			gap := f.At - before.At - before.Length
-			if gap >= 0 && faultkind.Of(f.Action).DisablesServer && faultkind.Of(before.Action).DisablesServer {
+			if gap >= 0 && faults.KindOf(f.Action).DisablesServer && faults.KindOf(before.Action).DisablesServer {
 				at = max(at, s[i].end()+min(scale(gap), time.Duration(gap)*time.Millisecond))
 			}
 		}

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/faults/faultkind"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/serve"
 	"github.com/mqsim/mqsim/serve/gateway"
@@ -107,7 +106,7 @@ func (g *Generator) firstCrashes() (s Schedule) {
 // crashed returns the hosts that faults have killed.
 func crashed(windows []*faults.Window) (hosts []string) {
 	for _, w := range windows {
-		if w.TookHold && faultkind.Of(w.Action).Crashes {
+		if w.TookHold && faults.KindOf(w.Action).Crashes {
 			hosts = append(hosts, w.Hosts...)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/mqsim/mqsim/internal/advice"
 	"github.com/mqsim/mqsim/internal/advice/migration"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
@@ -253,7 +254,7 @@ func (p *plan) defaultTimeout(setting string) []models.Cure {
 	}
 	names := []string{named.name}
 	for _, v := range p.Settings[models.Broker] {
-		names = appendNew(names, v.Name)
+		names = sliceutil.AppendNew(names, v.Name)
 	}
 	slices.Sort(names[1:]) // the order of a file's lines must not decide the ID
 

@@ -5,6 +5,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -50,7 +51,7 @@ var ownMachines = map[importer.Unit]i18n.Msg{
 func (p *plan) assumedPlacement() (out []result.Text) {
 	for _, s := range p.Reading.Servers {
 		if s.Unplaced != "" && len(p.machine(p.hosts[0])) < len(p.hosts) {
-			out = appendNew(out, ownMachines[s.Unplaced].Text())
+			out = sliceutil.AppendNew(out, ownMachines[s.Unplaced].Text())
 		}
 	}
 	if zones := p.zones(); slices.ContainsFunc(zones, func(g importer.Group) bool { return g.From == importer.Assumed }) {
@@ -73,7 +74,7 @@ func (p *plan) assumedSettings() (out []result.Text) {
 	}
 	for _, v := range slices.Concat(lists...) {
 		if v.From == importer.Assumed && v.Value != "" {
-			out = appendNew(out, verbatim(v.Name+"="+v.Value))
+			out = sliceutil.AppendNew(out, verbatim(v.Name+"="+v.Value))
 		}
 	}
 	return out

@@ -13,6 +13,7 @@ import (
 	"github.com/mqsim/mqsim/internal/advice/spelling"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/shell"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -60,7 +61,7 @@ func changesAgain(edits []edit, earlier []*fix) bool {
 // listSources returns the entries of a mitigation that require some edits.
 func listSources(edits []edit) (set []string) {
 	for _, e := range edits {
-		set = appendNew(set, e.source)
+		set = sliceutil.AppendNew(set, e.source)
 	}
 	return set
 }
@@ -178,7 +179,7 @@ func (p *plan) locate(edits []edit) result.Text {
 		}
 		file = cmp.Or(file, p.nameFile(e.name, e.current[0]))
 	}
-	return i18n.Join(appendNew(appendNew(nil, i18n.List(places)), file), ", ")
+	return i18n.Join(sliceutil.AppendNew(sliceutil.AppendNew(nil, i18n.List(places)), file), ", ")
 }
 
 // nameFile says where a setting is written if that is not at its place in the files, and returns the zero Text otherwise.

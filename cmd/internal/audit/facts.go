@@ -7,6 +7,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/advice/migration"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -52,8 +53,8 @@ func (p *plan) latentFaults() []Finding {
 func (p *plan) fromFacts(f Finding) []Finding {
 	for _, fact := range p.Facts {
 		if fact.Kind == f.ID {
-			f.Effects, f.Places = appendNew(f.Effects, fact.Text), appendNew(f.Places, placeOf(fact.At))
-			f.Change, f.Checks = appendNew(f.Change, fact.Fix), appendNew(f.Checks, fact.Check)
+			f.Effects, f.Places = sliceutil.AppendNew(f.Effects, fact.Text), sliceutil.AppendNew(f.Places, placeOf(fact.At))
+			f.Change, f.Checks = sliceutil.AppendNew(f.Change, fact.Fix), sliceutil.AppendNew(f.Checks, fact.Check)
 		}
 	}
 	if len(f.Effects) == 0 {
@@ -78,7 +79,7 @@ func (p *plan) tooFewBrokers() []Finding {
 			"if the cluster has more than the files show, pass --nodes.")}
 	add := func(s Setting, effect, change result.Text, subjects ...result.Text) {
 		if n, _ := strconv.Atoi(s.asWritten().Value); n > brokers {
-			f.Settings, f.Effects, f.Change = append(f.Settings, s), appendNew(f.Effects, effect), append(f.Change, change)
+			f.Settings, f.Effects, f.Change = append(f.Settings, s), sliceutil.AppendNew(f.Effects, effect), append(f.Change, change)
 			for _, subject := range subjects {
 				f.subjects = append(f.subjects, subject.En)
 			}

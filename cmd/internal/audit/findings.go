@@ -10,6 +10,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/result"
@@ -37,7 +38,7 @@ func (s *study) findings() []Finding {
 		f := &out[i]
 		f.Severity = f.severity()
 		for k, setting := range f.Settings {
-			f.Settings[k], f.Places = setting.asWritten(), appendNew(f.Places, setting.At)
+			f.Settings[k], f.Places = setting.asWritten(), sliceutil.AppendNew(f.Places, setting.At)
 		}
 		if slices.ContainsFunc(p.Reading.Unread, func(o importer.Omission) bool { return !o.Assumed }) && slices.ContainsFunc(f.Settings, func(s Setting) bool { return s.From == importer.FromBroker && s.At != Place{} }) {
 			f.addNote(i18n.T("This finding depends on a default, which something that was not read may override."))
@@ -52,7 +53,7 @@ func (s *study) findings() []Finding {
 			f.addNote(i18n.T("This finding concerns only topics that the files do not name. If clients need none, set auto.create.topics.enable=false instead."))
 		}
 		if len(f.Places) == 0 {
-			f.Places = appendNew(f.Places, placeOf(p.At))
+			f.Places = sliceutil.AppendNew(f.Places, placeOf(p.At))
 		}
 		for _, at := range f.Places {
 			f.At = append(f.At, at.String())
@@ -69,15 +70,6 @@ func insertBySeverity(list []Finding, f Finding) []Finding {
 		at--
 	}
 	return slices.Insert(list, at, f)
-}
-
-// appendNew appends a value unless it is zero or in the list already.
-func appendNew[T comparable](list []T, v T) []T {
-	var zero T
-	if v == zero || slices.Contains(list, v) {
-		return list
-	}
-	return append(list, v)
 }
 
 func (f *Finding) addNote(note result.Text) {
@@ -111,7 +103,7 @@ func (s *study) unsolvedFindings() (out []Finding) {
 		}
 		for _, zone := range p.zones() {
 			if failure := s.failures[first.failure]; failure.zone && slices.Equal(zone.Hosts, failure.faults[0].targets) {
-				f.Places = appendNew(f.Places, placeOf(zone.At))
+				f.Places = sliceutil.AppendNew(f.Places, placeOf(zone.At))
 			}
 		}
 		if slices.ContainsFunc(s.fixes, func(x *fix) bool { return leading(x.problems()).failure == first.failure }) && first.symptom.isOutage() {
@@ -200,7 +192,7 @@ func (s *study) describeSuffering(problems []problem) Finding {
 	f.aspect = [...]i18n.Msg{"start of clients", "loss", "expired", "skipped messages", "writes", "reads", "new consumers"}[first.symptom].Text()
 	for _, p := range problems {
 		f.dependent = f.dependent || (p.fixes > 0 && !s.isOriginal(p))
-		f.Failures = appendNew(f.Failures, s.failures[p.failure].id)
+		f.Failures = sliceutil.AppendNew(f.Failures, s.failures[p.failure].id)
 		switch {
 		case p.symptom.isLoss():
 			f.Severity, f.Loss = Critical, f.Loss || s.isOriginal(p)

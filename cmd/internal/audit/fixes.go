@@ -7,6 +7,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/advice/migration"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -30,7 +31,7 @@ func (s *study) fixFinding(x *fix) Finding {
 	f.ID, f.Plan = x.id(), p.describeMigration(goal)
 	f.Change, f.After, f.Price = spelt(x.edits), s.afterwards(x), s.wordCost(x)
 	for _, left := range x.attached {
-		f.Failures = appendNew(f.Failures, s.failures[left.failure].id)
+		f.Failures = sliceutil.AppendNew(f.Failures, s.failures[left.failure].id)
 	}
 	if failure := s.failures[leading(problems).failure]; first.name == "machines" && failure.takesSeveral() {
 		f.Cause = i18n.Textf("%s run on one machine, so they fail together", i18n.Names(failure.faults[0].targets))
@@ -117,7 +118,7 @@ func (s *study) afterwards(x *fix) result.Text {
 	}); i >= 0 {
 		parts = append(parts, i18n.Textf("other clients still have downtime (%s)", duration(s.unsolved[i].size)))
 	}
-	parts = append(appendNew(parts, x.wordSavedMessages()), x.wordEndedObjections()...)
+	parts = append(sliceutil.AppendNew(parts, x.wordSavedMessages()), x.wordEndedObjections()...)
 	if len(x.attached) > 0 {
 		parts = append(parts, i18n.T("some clients still wait in other failures, so audit the new cluster too"))
 	}
@@ -156,7 +157,7 @@ var sideEffects = map[string]i18n.Msg{
 
 // wordCost returns the trade-off of a fix, and what it makes worse over the seeds.
 func (s *study) wordCost(x *fix) result.Text {
-	parts := appendNew(nil, x.advice.TradeOff)
+	parts := sliceutil.AppendNew(nil, x.advice.TradeOff)
 	for _, c := range x.advice.Price {
 		if text, ok := sideEffects[c.Metric]; ok {
 			parts = append(parts, text.Text())

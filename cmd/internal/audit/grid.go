@@ -5,6 +5,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/layout"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -41,7 +42,7 @@ func (c *Cluster) failureGrid(t translator) grid {
 	return g.grid
 }
 
-func (g *failureTable) explain(mark i18n.Msg) { g.Legend = appendNew(g.Legend, g.say(mark)) }
+func (g *failureTable) explain(mark i18n.Msg) { g.Legend = sliceutil.AppendNew(g.Legend, g.say(mark)) }
 
 // unnoticed reports whether producers kept sending messages that were lost, so that their downtime says nothing.
 func (g *failureTable) unnoticed(e *Event) bool {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	objections "github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 )
@@ -163,7 +164,7 @@ func (s *study) describeObjections(problems []problem) Finding {
 		f.Affects = i18n.T("the whole cluster")
 	}
 	for _, p := range problems {
-		f.Checks = appendNew(f.Checks, string(p.symptom.ground().Kind))
+		f.Checks = sliceutil.AppendNew(f.Checks, string(p.symptom.ground().Kind))
 	}
 	return f
 }
@@ -175,9 +176,9 @@ func (s *study) addObjections(f *Finding, problems []problem) {
 		var others []result.Text
 		for _, p := range alike {
 			f.dependent = f.dependent || (p.fixes > 0 && !s.isOriginal(p))
-			f.Failures = appendNew(f.Failures, s.failures[p.failure].id)
+			f.Failures = sliceutil.AppendNew(f.Failures, s.failures[p.failure].id)
 			if p.failure != first.failure {
-				others = appendNew(others, s.failures[p.failure].condition())
+				others = sliceutil.AppendNew(others, s.failures[p.failure].condition())
 			}
 		}
 
@@ -214,9 +215,9 @@ func (x *fix) wordEndedObjections() (texts []result.Text) {
 	for _, one := range x.solved {
 		switch g := one.symptom.ground(); {
 		case g.Kind == objections.Stuck:
-			texts = appendNew(texts, i18n.T("the cluster recovers by itself"))
+			texts = sliceutil.AppendNew(texts, i18n.T("the cluster recovers by itself"))
 		case g.Kind != "":
-			texts = appendNew(texts, i18n.Textf("these runs no longer show that %s", g.Label))
+			texts = sliceutil.AppendNew(texts, i18n.Textf("these runs no longer show that %s", g.Label))
 		}
 	}
 	return texts

@@ -8,6 +8,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -41,7 +42,7 @@ func (p *plan) fromPartitions(f Finding) []Finding {
 		return nil
 	}
 	for _, alike := range grouped(facts, func(fact *importer.Fact) string { return fmt.Sprint(fact.Missing, p.marginOf(fact)) }) {
-		f.Effects, f.Places = append(f.Effects, p.describePartitions(alike)), appendNew(f.Places, placeOf(alike[0].At))
+		f.Effects, f.Places = append(f.Effects, p.describePartitions(alike)), sliceutil.AppendNew(f.Places, placeOf(alike[0].At))
 	}
 	for _, ofTopic := range grouped(facts, func(fact *importer.Fact) string { return fact.Topic }) {
 		f.subjects = append(f.subjects, ofTopic[0].Topic)

@@ -3,6 +3,7 @@ package audit
 import (
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -27,7 +28,7 @@ func (p *plan) failureDomains() *failureDomains {
 	d, leaders := &failureDomains{rackAware: p.rackAware()}, p.leaders()
 	numbers := func(hosts []string) (ids []int) {
 		for _, host := range hosts {
-			ids = appendNew(ids, slices.Index(leaders, host)+1)
+			ids = sliceutil.AppendNew(ids, slices.Index(leaders, host)+1)
 		}
 		return ids
 	}

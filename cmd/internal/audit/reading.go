@@ -10,6 +10,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/advice/spelling"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -123,7 +124,7 @@ func (p *plan) servers() (out []Item) {
 		var names []string
 		count := 0
 		for ; len(list) > 0 && slices.Equal(list[0].Roles, first.Roles) && list[0].Image == first.Image; list = list[1:] {
-			names, count = appendNew(names, list[0].Name), count+list[0].Count
+			names, count = sliceutil.AppendNew(names, list[0].Name), count+list[0].Count
 		}
 		var roles []result.Text
 		for _, role := range first.Roles {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/auditrecord"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/result"
@@ -36,7 +37,7 @@ func (s *study) record(findings []Finding) *auditrecord.Record {
 
 	for _, line := range s.findHealthyRun().Promises {
 		if line.AllowsLoss() || line.AllowsDuplicates() {
-			r.Guarantees = appendNew(r.Guarantees, result.Promise{Cause: line.Cause, Class: line.Class, By: line.By})
+			r.Guarantees = sliceutil.AppendNew(r.Guarantees, result.Promise{Cause: line.Cause, Class: line.Class, By: line.By})
 		}
 	}
 
@@ -77,7 +78,7 @@ func (p *plan) recordObjections(f *failure, o *outcome) (list []auditrecord.Effe
 		seeds := map[int][]uint64{}
 		for _, r := range slices.Concat(o.runs, o.repetitions) {
 			for _, kind := range p.findAffectedKinds(r, g) {
-				seeds[kind] = appendNew(seeds[kind], r.Seed)
+				seeds[kind] = sliceutil.AppendNew(seeds[kind], r.Seed)
 			}
 		}
 
@@ -133,7 +134,7 @@ func (p *plan) recordHosts(all map[string]auditrecord.Setting) {
 	var names []string
 	for _, h := range p.Hosts {
 		for _, v := range h.Settings {
-			names = appendNew(names, v.Name)
+			names = sliceutil.AppendNew(names, v.Name)
 		}
 	}
 

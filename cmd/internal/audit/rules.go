@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -34,7 +35,7 @@ func (p *plan) recommendations() []Advice {
 func (c *checklist) recommend(set string, kind int, why i18n.Msg) {
 	_, edits := c.apply([]string{set}, kind)
 	for _, e := range edits {
-		c.advice = appendNew(c.advice, Advice{Change: e.text, Why: why.Text(), At: e.current[0].At})
+		c.advice = sliceutil.AppendNew(c.advice, Advice{Change: e.text, Why: why.Text(), At: e.current[0].At})
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 // The types of this file are the parts of SARIF 2.1.0 that an audit uses. They include all that GitHub's "SARIF support
@@ -171,7 +172,7 @@ func (w *sarifWriter) add(c *Cluster, id, level, text, identity string, places .
 	locations := []sarifLocation{w.locate(first)}
 	for _, at := range places[:min(len(places), maxListed)] {
 		if at != (Place{}) {
-			locations = appendNew(locations, w.locate(at))
+			locations = sliceutil.AppendNew(locations, w.locate(at))
 		}
 	}
 	res.Locations, res.Related = locations[:1], locations[1:]

@@ -8,6 +8,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -379,6 +380,6 @@ func (s *study) shorten(ctx context.Context) error {
 		Change: i18n.List(spelt(found.edits)), At: found.edits[0].current[0].At,
 		Why: i18n.Textf(format, duration(worst.size), duration(found.advice.Worst), s.latest().like(s.failures[worst.failure]).condition(), found.advice.TradeOff),
 	}
-	s.shorter.Why = i18n.Join(appendNew([]result.Text{s.shorter.Why}, found.advice.Note), ". ")
+	s.shorter.Why = i18n.Join(sliceutil.AppendNew([]result.Text{s.shorter.Why}, found.advice.Note), ". ")
 	return nil
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/advice/migration"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -281,7 +282,7 @@ func (f *Finding) view(number int, t translator) findingView {
 	}
 	var settings []string
 	for _, s := range f.Settings {
-		settings = appendNew(settings, s.line(t))
+		settings = sliceutil.AppendNew(settings, s.line(t))
 	}
 	add("Affects", field{}, t.in(f.Affects))
 	add("Effect", field{}, t.all(f.Effects)...)

@@ -7,7 +7,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/verify/product"
 	"github.com/mqsim/mqsim/cmd/internal/verify/realrun"
-	"github.com/mqsim/mqsim/faults/faultkind"
+	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
@@ -107,7 +107,7 @@ func restartTimes(boots []realrun.Boot, hosts []string) []result.Number {
 // delayClients makes the restarts of simulated clients, which take no time, as long as the real ones.
 func delayClients(sc *scenarios.Scenario, boot sim.Range) {
 	for i := range sc.Faults {
-		if f := &sc.Faults[i]; faultkind.Of(f.Action).EndsProcess && faultkind.AimsAtClients(f) {
+		if f := &sc.Faults[i]; faults.KindOf(f.Action).EndsProcess && f.AimsAtClients() {
 			f.Boot = &boot
 		}
 	}

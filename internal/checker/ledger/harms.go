@@ -153,7 +153,7 @@ func (hs *harms) ranked() []*harm {
 func (hs *harms) sorted() (out []result.Harm) {
 	for _, h := range hs.ranked() {
 		x := result.Harm{
-			Kind: h.kind, Count: h.count, Shared: h.shared, First: seconds(h.first), Last: seconds(h.last), Clients: h.clients,
+			Kind: h.kind, Count: h.count, Shared: h.shared, First: result.Seconds(h.first), Last: result.Seconds(h.last), Clients: h.clients,
 			Status: h.status, Cause: h.Cause, Class: h.Class, By: h.By,
 		}
 		if names := partNames(hs.h, h.parts); len(names) > 0 {

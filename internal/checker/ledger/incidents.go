@@ -263,11 +263,11 @@ func (in *incident) take(s *span) bool {
 }
 
 func (l *Ledger) describe(in *incident) result.Incident {
-	out := result.Incident{Side: in.Side, Kind: in.Kind, From: seconds(in.From), To: seconds(in.To)}
+	out := result.Incident{Side: in.Side, Kind: in.Kind, From: result.Seconds(in.From), To: result.Seconds(in.To)}
 	if first := in.spans[0]; in.Kind == result.Down {
-		out.Idle = seconds(max(0, first.from-max(first.before, 0)))
+		out.Idle = result.Seconds(max(0, first.from-max(first.before, 0)))
 	}
-	out.Quiet = seconds(l.quietAfter(in))
+	out.Quiet = result.Seconds(l.quietAfter(in))
 	slices.SortStableFunc(in.spans, func(a, b *span) int { return cmp.Compare(b.wait, a.wait) })
 	var sum impact
 	var affected int64
@@ -277,7 +277,7 @@ func (l *Ledger) describe(in *incident) result.Incident {
 		out.Uncounted = out.Uncounted || s.absent
 		out.Open, out.Trickle = out.Open || s.open, out.Trickle+s.trickle
 		if in.Kind == result.Down && s.after == s.to && s.to < in.To-min(settling*s.lane.limit, briefStall) {
-			out.Uneven, out.FirstResumed = true, min(cmp.Or(out.FirstResumed, out.To), seconds(s.to))
+			out.Uneven, out.FirstResumed = true, min(cmp.Or(out.FirstResumed, out.To), result.Seconds(s.to))
 		}
 		margin := min(settling*s.lane.limit, (in.To-in.From)/smallPart)
 		out.Uneven = out.Uneven || (in.Kind == result.Down &&
@@ -289,7 +289,7 @@ func (l *Ledger) describe(in *incident) result.Incident {
 			out.Clients, named[name] = append(out.Clients, name), true
 		}
 	}
-	out.Messages, out.Failed, out.Weak, out.LongestWait = sum.messages, sum.failed, sum.weak, seconds(sum.wait)
+	out.Messages, out.Failed, out.Weak, out.LongestWait = sum.messages, sum.failed, sum.weak, result.Seconds(sum.wait)
 	if sum.worst.id != noMessage {
 		out.Example = sum.worst.id.String()
 	}

@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/models/workload"
-	"github.com/mqsim/mqsim/models/workload/lookup"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -56,7 +55,7 @@ type Label struct {
 type Ledger struct {
 	run      Run
 	h        *workload.History
-	index    *lookup.Index
+	index    *workload.Index
 	outcomes result.Ledger
 	lanes    []*lane // all that carried traffic
 	harms    harms
@@ -73,10 +72,10 @@ type Ledger struct {
 
 // New accounts for every message of a run. It panics if the outcomes do not add up.
 func New(run Run) *Ledger {
-	l := &Ledger{run: run, h: run.History, index: lookup.New(run.History), slots: make([]*lane, len(run.History.Parts())+1)}
+	l := &Ledger{run: run, h: run.History, index: workload.NewIndex(run.History), slots: make([]*lane, len(run.History.Parts())+1)}
 	l.run.Ended = max(run.Ended, run.Duration)
 	l.failures = map[int]*streamFailures{}
-	l.outcomes.SLO = seconds(run.SLO)
+	l.outcomes.SLO = result.Seconds(run.SLO)
 	l.harms = harms{h: l.h, byKey: map[harmKey]*harm{}, missed: map[miss]bool{}}
 	for p := range l.h.Producers {
 		l.accountWrites(p)
@@ -193,5 +192,3 @@ func (s *laneSet) close(closeLane func(*lane)) {
 	}
 	s.ledger.lanes = append(s.ledger.lanes, s.list...)
 }
-
-func seconds(t sim.Time) result.Number { return result.Seconds(int64(t)) }

@@ -4,7 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/mqsim/mqsim/models/workload/lookup"
+	"github.com/mqsim/mqsim/internal/base/interval"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -52,7 +53,7 @@ type class struct {
 
 // joinCovered joins incidents of one class, the longest first, with the first longer one that covers them.
 func joinCovered(list []*result.Incident) (distinct []*result.Incident) {
-	periods := lookup.NewPeriods(list, func(in *result.Incident) (result.Number, result.Number) { return in.From, in.To })
+	periods := interval.NewTree(list, func(in *result.Incident) (result.Number, result.Number) { return in.From, in.To })
 	isDistinct := map[*result.Incident]bool{}
 	for _, in := range list {
 		near := periods.Touching(in.From, in.To)
@@ -208,7 +209,7 @@ func join(into, in *result.Incident) {
 }
 
 func union(a, b []string) []string {
-	a, has := slices.Clone(a), lookup.Set(a)
+	a, has := slices.Clone(a), sliceutil.Set(a)
 	for _, name := range b {
 		if !has[name] {
 			a, has[name] = append(a, name), true

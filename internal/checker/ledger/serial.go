@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/mqsim/mqsim/models/workload/lookup"
+	"github.com/mqsim/mqsim/internal/base/interval"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -40,7 +40,7 @@ func (w *writer) closeSerial() {
 
 // replaceByStalls gives a lane the stalls of its producer in place of its own spans during them. Only one lane may count their messages.
 func (w *writer) replaceByStalls(n *lane, stalls []span, countsMessages bool) {
-	periods := lookup.NewPeriods(stalls, func(all span) (sim.Time, sim.Time) { return all.from - w.limit, all.caughtUp() })
+	periods := interval.NewTree(stalls, func(all span) (sim.Time, sim.Time) { return all.from - w.limit, all.caughtUp() })
 	n.spans = slices.DeleteFunc(n.spans, func(s span) bool {
 		return !s.mostlyWeak() && slices.ContainsFunc(periods.Touching(s.from, s.to), func(all span) bool {
 			return s.from >= all.from-w.limit && s.to <= all.caughtUp() && (all.open || !s.open || s.to <= all.to+w.limit)

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sort"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models/workload"
-	"github.com/mqsim/mqsim/models/workload/lookup"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -14,7 +14,7 @@ import (
 // CountTrickles makes downtime tell all that its clients achieved on its partitions. An incident that was merged or
 // widened names more traffic, and a longer period, than any one of its stalls.
 func CountTrickles(h *workload.History, incidents []result.Incident) {
-	index := lookup.New(h)
+	index := workload.NewIndex(h)
 	for i := range incidents {
 		in := &incidents[i]
 		if in.Kind != result.Down {
@@ -38,13 +38,13 @@ func CountTrickles(h *workload.History, incidents []result.Incident) {
 }
 
 // isDiverted reports whether the producers of write downtime got many messages stored around its end, and none of them in its partitions.
-func isDiverted(h *workload.History, index *lookup.Index, in *result.Incident) bool {
+func isDiverted(h *workload.History, index *workload.Index, in *result.Incident) bool {
 	if in.Side != result.WriteSide || in.Open || len(in.Partitions) >= in.PartitionsOf {
 		return false
 	}
 	_, to, _ := extent(in)
 	own := index.Parts(in.Partitions...)
-	stream, parts, producers := h.Parts()[append(own, 0)[0]].Stream, lookup.Set(own), lookup.Set(index.Producers(in.Clients...))
+	stream, parts, producers := h.Parts()[append(own, 0)[0]].Stream, sliceutil.Set(own), sliceutil.Set(index.Producers(in.Clients...))
 	elsewhere := 0
 	for _, id := range h.Acked[sort.Search(len(h.Acked), func(i int) bool { return h.Send(h.Acked[i]).Done > to-sim.Second }):] {
 		switch s := h.Send(id); {
@@ -69,7 +69,7 @@ func extent(in *result.Incident) (from, to, edge sim.Time) {
 
 // mostlyServed reports whether more messages got through during an incident than it held up. That is degraded service,
 // not downtime.
-func mostlyServed(h *workload.History, index *lookup.Index, in result.Incident) bool {
+func mostlyServed(h *workload.History, index *workload.Index, in result.Incident) bool {
 	from, to, edge := extent(&in)
 	total, _ := successes(h, index, &in, from+edge, to-edge)
 	return total > in.Messages
@@ -77,12 +77,12 @@ func mostlyServed(h *workload.History, index *lookup.Index, in result.Incident) 
 
 // successes counts the acknowledgements or first deliveries on the lanes of an incident between two instants: on all
 // of them, and on the one with the fewest. A send that waits for no response counts only if it was also delivered by then.
-func successes(h *workload.History, index *lookup.Index, in *result.Incident, from, to sim.Time) (total, fewest int64) {
+func successes(h *workload.History, index *workload.Index, in *result.Incident, from, to sim.Time) (total, fewest int64) {
 	type route struct {
 		owner int
 		part  uint32
 	}
-	owners, parts, counts := index.Groups(in.Subscriber), lookup.Set(index.Parts(in.Partitions...)), map[route]int64{}
+	owners, parts, counts := index.Groups(in.Subscriber), sliceutil.Set(index.Parts(in.Partitions...)), map[route]int64{}
 	count := func(owner int, part uint32) {
 		if parts[part] {
 			counts[route{owner, part}]++
@@ -91,7 +91,7 @@ func successes(h *workload.History, index *lookup.Index, in *result.Incident, fr
 	}
 	if in.Side == result.WriteSide {
 		owners = index.Producers(in.Clients...)
-		eachAck(h, lookup.Set(owners), from, to, count)
+		eachAck(h, sliceutil.Set(owners), from, to, count)
 	} else {
 		for _, g := range owners {
 			eachFirstDelivery(h, index, g, from, to, count)
@@ -114,7 +114,7 @@ func eachAck(h *workload.History, producers map[int]bool, from, to sim.Time, vis
 	}
 }
 
-func eachFirstDelivery(h *workload.History, index *lookup.Index, group int, from, to sim.Time, visit func(group int, part uint32)) {
+func eachFirstDelivery(h *workload.History, index *workload.Index, group int, from, to sim.Time, visit func(group int, part uint32)) {
 	for i := range index.Deliveries(group, from, to-1) {
 		d := &h.Deliveries[i]
 		switch s := h.Send(d.ID); {

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"sort"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/workload"
-	"github.com/mqsim/mqsim/models/workload/lookup"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -49,7 +49,7 @@ func (l *Ledger) accountWrites(producer int) {
 	w.unrouted.parts = w.unrouted.parts[:len(w.unrouted.parts)-l.h.Streams[info.Stream].Added] // until the producer uses them
 	missed, sends := l.missedBy(producer), l.h.Sends(producer)
 	if info.Keyed {
-		w.unrouted.keepUsed(lookup.Set(l.index.FirstParts(producer)))
+		w.unrouted.keepUsed(sliceutil.Set(l.index.FirstParts(producer)))
 	}
 	for seq := range sends {
 		s := &sends[seq]

@@ -8,7 +8,6 @@ import (
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/workload"
-	"github.com/mqsim/mqsim/models/workload/lookup"
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -30,7 +29,7 @@ type flow struct {
 }
 
 // flowsOf returns the flows of all lanes.
-func flowsOf(h *workload.History, index *lookup.Index) map[lane]*flow {
+func flowsOf(h *workload.History, index *workload.Index) map[lane]*flow {
 	type owed struct {
 		id    sim.MsgID
 		group int
@@ -97,7 +96,7 @@ func newFlow(arrivals []arrival) *flow {
 }
 
 // solePartitions returns the partition of each group that reads a single one.
-func solePartitions(h *workload.History, index *lookup.Index) map[int]uint32 {
+func solePartitions(h *workload.History, index *workload.Index) map[int]uint32 {
 	sole := map[int]uint32{}
 	for g := range h.Groups {
 		if read := index.PartsOf(index.Streams(g)...); len(read) == 1 {

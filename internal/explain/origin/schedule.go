@@ -4,15 +4,15 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/base/interval"
 	"github.com/mqsim/mqsim/internal/explain/sample"
-	"github.com/mqsim/mqsim/models/workload/lookup"
 	"github.com/mqsim/mqsim/sim"
 )
 
 // schedule finds the faults of a period. One incident can span thousands of repetitions of a fault, and have a reason for each.
 // Its reasons all ask from its start on, so the schedule keeps what it has found for that start, and leaves out the repetitions.
 type schedule struct {
-	windows *lookup.Periods[faults.Window, sim.Time]
+	windows *interval.Tree[faults.Window, sim.Time]
 
 	from, to sim.Time        // the period that found covers
 	found    []faults.Window // in the order of their start
@@ -27,7 +27,7 @@ type repetition struct {
 
 // newSchedule takes windows in the order of their start.
 func newSchedule(windows []faults.Window) *schedule {
-	return &schedule{windows: lookup.NewPeriods(windows, func(w faults.Window) (sim.Time, sim.Time) { return w.From, w.To })}
+	return &schedule{windows: interval.NewTree(windows, func(w faults.Window) (sim.Time, sim.Time) { return w.From, w.To })}
 }
 
 // inForce returns the windows that clients can have felt at some time of a period, without their repetitions.

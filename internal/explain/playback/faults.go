@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/faults/faultkind"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
@@ -125,7 +124,7 @@ func (r *Run) sessions() (out []result.PictureSession) {
 		}
 		from := sim.Time(-1)
 		for _, f := range r.Injector.Windows {
-			silences := f.To < 0 || f.To >= e.At || faultkind.Of(f.Action).Crashes
+			silences := f.To < 0 || f.To >= e.At || faults.KindOf(f.Action).Crashes
 			if !f.Operation && f.TookHold && f.From <= e.At && silences && slices.Contains(f.Hosts, host) {
 				from = max(from, f.From)
 			}
@@ -149,6 +148,6 @@ func (r *Run) lostPower(h *sim.Host, from, to sim.Time) bool {
 // wiped reports whether a host lost its disks in (from, to].
 func (r *Run) wiped(h *sim.Host, from, to sim.Time) bool {
 	return slices.ContainsFunc(r.Injector.Windows, func(f *faults.Window) bool {
-		return faultkind.Of(f.Action).WipesDisk && f.From > from && f.From <= to && slices.Contains(f.Hosts, h.Name)
+		return faults.KindOf(f.Action).WipesDisk && f.From > from && f.From <= to && slices.Contains(f.Hosts, h.Name)
 	})
 }

@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/interval"
 	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/models/blocker"
-	"github.com/mqsim/mqsim/models/workload/lookup"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -32,8 +32,8 @@ func Budgets(r *result.Result, endings []checker.Ending, paths [][]result.Part) 
 
 // incidentIndex finds incidents, and the reasons of a long one, by their time.
 type incidentIndex struct {
-	incidents *lookup.Periods[*result.Incident, result.Number]
-	reasons   map[reasonList]*lookup.Periods[result.Reason, result.Number]
+	incidents *interval.Tree[*result.Incident, result.Number]
+	reasons   map[reasonList]*interval.Tree[result.Reason, result.Number]
 }
 
 // reasonList identifies a slice of reasons.
@@ -48,8 +48,8 @@ func newIncidentIndex(incidents []result.Incident) incidentIndex {
 		all = append(all, &incidents[i])
 	}
 	return incidentIndex{
-		incidents: lookup.NewPeriods(all, func(in *result.Incident) (result.Number, result.Number) { return in.From, in.To }),
-		reasons:   map[reasonList]*lookup.Periods[result.Reason, result.Number]{},
+		incidents: interval.NewTree(all, func(in *result.Incident) (result.Number, result.Number) { return in.From, in.To }),
+		reasons:   map[reasonList]*interval.Tree[result.Reason, result.Number]{},
 	}
 }
 
@@ -60,7 +60,7 @@ func (x incidentIndex) during(o *result.Outage, reasons []result.Reason) []resul
 	}
 	list := reasonList{&reasons[0], len(reasons)}
 	if x.reasons[list] == nil {
-		x.reasons[list] = lookup.NewPeriods(reasons, func(why result.Reason) (result.Number, result.Number) { return why.From, why.To })
+		x.reasons[list] = interval.NewTree(reasons, func(why result.Reason) (result.Number, result.Number) { return why.From, why.To })
 	}
 	return x.reasons[list].Touching(o.From, o.To)
 }
@@ -124,7 +124,7 @@ func divide(from, to result.Number, lists [][]result.Reason, path []result.Part)
 
 	at := from
 	fillTo := func(t result.Number) {
-		if t-at > seconds(sample.Resolution) || (t == to && parts == nil) { // a shorter gap goes to a neighbour
+		if t-at > result.Seconds(sample.Resolution) || (t == to && parts == nil) { // a shorter gap goes to a neighbour
 			parts, at = append(parts, divide(at, t, lists, path)...), t
 		}
 	}

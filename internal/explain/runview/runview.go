@@ -7,8 +7,8 @@ import (
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
-	"github.com/mqsim/mqsim/models/workload/lookup"
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -57,7 +57,7 @@ func (r *Run) indexed() *index {
 		return r.index
 	}
 	x := &index{
-		hosts: lookup.Set(r.Hosts), roles: map[string][]RoleChange{}, inSync: map[string][]SyncChange{},
+		hosts: sliceutil.Set(r.Hosts), roles: map[string][]RoleChange{}, inSync: map[string][]SyncChange{},
 		streams: map[string]bool{}, ofHost: map[string][]int{}, ofPartition: map[string][]int{},
 	}
 	for i := range r.Streams {

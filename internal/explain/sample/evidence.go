@@ -7,9 +7,9 @@ import (
 	"slices"
 	"sort"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/workload"
-	"github.com/mqsim/mqsim/models/workload/lookup"
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -35,14 +35,14 @@ type Evidence struct {
 	Faults map[string][]Span
 
 	// These are made when they are first needed.
-	index  *lookup.Index
+	index  *workload.Index
 	waited map[Lane][]Lane // the lanes of Log, by their client with Part 0
 }
 
 // Index returns that of the history.
-func (e *Evidence) Index() *lookup.Index {
+func (e *Evidence) Index() *workload.Index {
 	if e.index == nil {
-		e.index = lookup.New(e.History)
+		e.index = workload.NewIndex(e.History)
 	}
 	return e.index
 }
@@ -124,7 +124,7 @@ type Scope struct {
 
 // Lanes returns the lanes of a scope that ever waited, and the other lanes of the same producers. The log must be complete.
 func (e *Evidence) Lanes(of Scope) (own, others []Lane) {
-	named := lookup.Set(of.Partitions)
+	named := sliceutil.Set(of.Partitions)
 	for _, k := range e.waitingLanes(of) {
 		part, list := e.History.Parts()[k.Part], &others
 		if len(named) == 0 || named[part.Name] || named[e.History.Streams[part.Stream].Name] {

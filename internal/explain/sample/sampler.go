@@ -7,10 +7,10 @@ import (
 	"sort"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/models/workload"
-	"github.com/mqsim/mqsim/models/workload/lookup"
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -267,7 +267,7 @@ func (s *Sampler) checkAbsentGroups(now sim.Time) {
 			continue
 		}
 		if noted == nil {
-			noted = lookup.Set(s.waiting)
+			noted = sliceutil.Set(s.waiting)
 		}
 		for _, part := range s.Index().PartsOf(s.Index().Streams(g)...) {
 			if k := (Lane{true, g, part}); !noted[k] {

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/checker/ledger"
 	"github.com/mqsim/mqsim/models/blocker"
@@ -77,7 +78,7 @@ func (s share) wordTime() (text result.Text) {
 
 	// A wrong message that only the final read has found has no consumer, and no time of its own.
 	isWrong := s.parts[0].harm.Kind == result.HarmCorrupted || s.parts[0].harm.Kind == result.HarmPhantom
-	timed := share{parts: filter(s.parts, func(p part) bool { return !isWrong || len(p.harm.Clients) > 0 })}
+	timed := share{parts: sliceutil.Filter(s.parts, func(p part) bool { return !isWrong || len(p.harm.Clients) > 0 })}
 	if len(timed.parts) == 0 {
 		return i18n.T("found by the final read")
 	}
@@ -128,7 +129,7 @@ func (c *composer) tellOtherWaits(list []finding) {
 	for len(list) > 0 {
 		r := list[0].Run
 		var waits []*wait
-		for _, f := range filter(list, func(f finding) bool { return f.Run == r }) {
+		for _, f := range sliceutil.Filter(list, func(f finding) bool { return f.Run == r }) {
 			pieces := listPieces(f.incident)
 			if len(pieces) == 0 {
 				pieces = []piece{{result.Reason{From: f.incident.From, To: f.incident.To, Text: noRecordedCause.Text()}, f.incident, f.incident.Partitions}}
@@ -145,7 +146,7 @@ func (c *composer) tellOtherWaits(list []finding) {
 		for _, w := range joinSides(waits) {
 			c.tellOtherWait(r, w)
 		}
-		list = filter(list, func(f finding) bool { return f.Run != r })
+		list = sliceutil.Filter(list, func(f finding) bool { return f.Run != r })
 	}
 }
 
@@ -224,7 +225,7 @@ func (c *composer) wordMainCause(r *result.Result, s share, note result.Text) re
 	var some result.Text
 	if main.size < mostOf(s.size) {
 		some = i18n.Textf("%s of the messages", i18n.Number(main.size.Whole()))
-		next := share{parts: filter(s.parts, func(p part) bool { return keyOfHarm(p.portion) != keyOfHarm(main) })}.findMain()
+		next := share{parts: sliceutil.Filter(s.parts, func(p part) bool { return keyOfHarm(p.portion) != keyOfHarm(main) })}.findMain()
 		if impact.IsLoss(s.parts[0].harm) && next.size > 0 && main.size+next.size > s.size/2 {
 			return c.wordBothCauses(r, main, next, note)
 		}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/checker/ledger"
 	"github.com/mqsim/mqsim/result"
@@ -237,7 +238,7 @@ func countFailed(r *result.Result) (text result.Text) {
 	}
 
 	counts := divideFailed(r)
-	for _, outcome := range filter(sendOutcomes, func(outcome i18n.Msg) bool { return counts[outcome] > 0 }) {
+	for _, outcome := range sliceutil.Filter(sendOutcomes, func(outcome i18n.Msg) bool { return counts[outcome] > 0 }) {
 		text = i18n.Chain(comma, text, i18n.Textf("%[1]s %[2]s", i18n.Number(counts[outcome]), outcome.Text()))
 		if outcome == LabelUnknown && delivered > 0 {
 			text = i18n.Textf("%s (%s delivered)", text, i18n.Number(delivered))

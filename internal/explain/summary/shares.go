@@ -3,6 +3,7 @@ package summary
 import (
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 )
@@ -85,7 +86,7 @@ func cluster(parts []part, together func(a, b part) bool) (shares []share) {
 		s, rest := share{parts: []part{parts[0]}}, slices.Clone(parts[1:])
 		for i := 0; i < len(s.parts); i++ {
 			belongs := func(p part) bool { return together(s.parts[i], p) }
-			s.parts, s.size = append(s.parts, filter(rest, belongs)...), s.size+s.parts[i].size
+			s.parts, s.size = append(s.parts, sliceutil.Filter(rest, belongs)...), s.size+s.parts[i].size
 			rest = slices.DeleteFunc(rest, belongs)
 		}
 		shares, parts = append(shares, s), rest
@@ -103,7 +104,7 @@ func (s share) divideByGroup() (list []share) {
 
 	var covered []share
 	for _, g := range cluster(s.parts, func(a, b part) bool { return a.harm.Subscriber == b.harm.Subscriber }) {
-		g.groups, g.overlaps = appendNew(nil, g.parts[0].harm.Subscriber), overlaps
+		g.groups, g.overlaps = sliceutil.AppendNew(nil, g.parts[0].harm.Subscriber), overlaps
 		if slices.ContainsFunc(g.parts, func(p part) bool { return p.harm.Shared < p.harm.Count }) {
 			list = append(list, g)
 		} else {
@@ -126,7 +127,7 @@ func (s share) canJoin(o share) bool {
 }
 
 func (s *share) join(o share) {
-	s.parts, s.size, s.groups = slices.Concat(s.parts, o.parts), s.size+o.size, appendNew(s.groups, o.groups...)
+	s.parts, s.size, s.groups = slices.Concat(s.parts, o.parts), s.size+o.size, sliceutil.AppendNew(slices.Clip(s.groups), o.groups...)
 	s.overlaps = s.overlaps || o.overlaps
 }
 
@@ -213,7 +214,7 @@ func (s share) listTopics() (topics []string) {
 		if len(p.topics) == 0 || (len(p.topics) > 1 && len(own.parts) < len(listParts(p.harm, nil))) {
 			return nil
 		}
-		topics = appendNew(topics, p.topics...)
+		topics = sliceutil.AppendNew(topics, p.topics...)
 	}
 	return topics
 }
@@ -228,9 +229,4 @@ func (s share) countStored(count func(result.Storage) int64) (n int64) {
 		}
 	}
 	return n
-}
-
-// appendNew appends the names that a list lacks, except an empty one.
-func appendNew(list []string, names ...string) []string {
-	return slices.Concat(list, filter(names, func(name string) bool { return name != "" && !slices.Contains(list, name) }))
 }

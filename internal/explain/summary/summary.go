@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 )
@@ -62,10 +63,10 @@ func Compose(sys System) Summary {
 	if len(own) > 0 {
 		c.tellWaits(own)
 	}
-	for _, f := range filter(harms, func(f finding) bool { return f.incident == nil }) {
+	for _, f := range sliceutil.Filter(harms, func(f finding) bool { return f.incident == nil }) {
 		c.tellHarm(f)
 	}
-	c.tellOtherWaits(filter(harms, func(f finding) bool { return f.incident != nil }))
+	c.tellOtherWaits(sliceutil.Filter(harms, func(f finding) bool { return f.incident != nil }))
 	c.Heading = c.wordHeading(harms)
 	return c.Summary
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/checker/ledger"
 	"github.com/mqsim/mqsim/models/blocker"
@@ -49,7 +50,7 @@ func listPieces(in *result.Incident) (list []piece) {
 	for _, p := range list {
 		end = max(end, p.To)
 	}
-	for _, why := range filter(in.Reasons, func(why result.Reason) bool { return why.To > end }) {
+	for _, why := range sliceutil.Filter(in.Reasons, func(why result.Reason) bool { return why.To > end }) {
 		why.From = max(why.From, end)
 		list = append(list, piece{why, in, in.Partitions})
 	}
@@ -100,7 +101,7 @@ func (w *wait) findMain() (main piece, period [2]result.Number) {
 	longest := slices.MaxFunc(periods, func(a, b [2]result.Number) int { return (a[1] - a[0]).Cmp(b[1] - b[0]) })
 	period = periods[slices.IndexFunc(periods, func(p [2]result.Number) bool { return p[1]-p[0] >= (longest[1]-longest[0])/2 })]
 
-	within := filter(w.pieces, func(p piece) bool { return period[0] <= p.From && p.To <= period[1] })
+	within := sliceutil.Filter(w.pieces, func(p piece) bool { return period[0] <= p.From && p.To <= period[1] })
 	return slices.MaxFunc(within, func(a, b piece) int { return (a.To - a.From).Cmp(b.To - b.From) }), period
 }
 
@@ -198,11 +199,11 @@ func (c *composer) choose(waits []*wait, required []*result.Incident) {
 			return slices.ContainsFunc(w.pieces, func(p piece) bool { return p.incident.Side == in.Side && p.incident.Kind == in.Kind })
 		}
 		if !slices.ContainsFunc(c.waits, isAlike) {
-			take(filter(waits, isAlike), (*wait).measure)
+			take(sliceutil.Filter(waits, isAlike), (*wait).measure)
 		}
 	}
 
-	down := impact.ListPeriods(filter(c.incidents, func(in *result.Incident) bool { return !isSlow(in) })...).Total()
+	down := impact.ListPeriods(sliceutil.Filter(c.incidents, func(in *result.Incident) bool { return !isSlow(in) })...).Total()
 	total := impact.ListPeriods(c.incidents...).Total()
 	isWorthALine := func(w *wait) bool {
 		switch p := &w.pieces[0]; {
@@ -216,7 +217,7 @@ func (c *composer) choose(waits []*wait, required []*result.Incident) {
 		return w.measure() >= max(down/10, briefBreak)
 	}
 	for range maxWaits {
-		take(filter(waits, isWorthALine), func(w *wait) result.Number { return c.measureUntold(w) + w.measure()/10 })
+		take(sliceutil.Filter(waits, isWorthALine), func(w *wait) result.Number { return c.measureUntold(w) + w.measure()/10 })
 	}
 }
 

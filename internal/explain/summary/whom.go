@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -23,7 +24,7 @@ func (c *composer) wordWhom(w *wait) result.Text {
 }
 
 func (c *composer) wordSide(w *wait, side result.Side) (text result.Text) {
-	own := &wait{pieces: filter(w.pieces, func(p piece) bool { return p.incident.Side == side })}
+	own := &wait{pieces: sliceutil.Filter(w.pieces, func(p piece) bool { return p.incident.Side == side })}
 	if len(own.pieces) == 0 {
 		return text
 	}
@@ -44,7 +45,7 @@ func (c *composer) wordSide(w *wait, side result.Side) (text result.Text) {
 	}
 
 	if alone { // its line also stands for the partitions that waited meanwhile, for a reason that no line tells
-		own.pieces = append(own.pieces, filter(listPieces(in), func(p piece) bool {
+		own.pieces = append(own.pieces, sliceutil.Filter(listPieces(in), func(p piece) bool {
 			return min(p.To, period[1])-max(p.From, period[0]) > (period[1]-period[0])/2
 		})...)
 	}

@@ -1,7 +1,6 @@
 package summary
 
 import (
-	"slices"
 	"strconv"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
@@ -92,7 +91,3 @@ func wordSeed(r *result.Result) result.Text {
 
 // mostOf returns so much of a size that the rest can be passed over in silence.
 func mostOf(size result.Number) result.Number { return size / 5 * 4 }
-
-func filter[T any](list []T, keep func(T) bool) []T {
-	return slices.DeleteFunc(slices.Clone(list), func(item T) bool { return !keep(item) })
-}

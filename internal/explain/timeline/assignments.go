@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/runview"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
@@ -21,7 +22,7 @@ func (b *builder) initialShares(at sim.Time) {
 	var consumers []string
 	for _, e := range b.run.Events {
 		if e.At < at && b.isAssignment(e) {
-			shares[e.Host], consumers = e.About, appendNew(consumers, e.Host)
+			shares[e.Host], consumers = e.About, sliceutil.AppendNew(consumers, e.Host)
 		}
 	}
 	text, _ := b.describeShares("%s reads %s", consumers, shares)
@@ -52,7 +53,7 @@ func (b *builder) rebalance(i int) {
 	for j := i; j < len(events) && events[j].At-events[last].At < simultaneous; j++ {
 		if e := events[j]; b.isAssignment(e) {
 			last, b.merged[j] = j, true
-			shares[e.Host], consumers = e.About, appendNew(consumers, e.Host)
+			shares[e.Host], consumers = e.About, sliceutil.AppendNew(consumers, e.Host)
 		}
 	}
 	if text, changed := b.describeShares("%s is assigned %s", consumers, shares); changed {

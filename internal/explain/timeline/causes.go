@@ -60,7 +60,7 @@ func heaviest[W cmp.Ordered](all []share, weight func(share) W, least W) []share
 // mainWaits returns the reasons that account for a substantial part of an incident, and the time of the others.
 func mainWaits(reasons []result.Reason) (main []share, rest result.Number) {
 	all := sharesOf(reasons)
-	main = heaviest(all, func(s share) result.Number { return s.total }, min(totalOf(all)/sample.MinorShare, seconds(prolonged)))
+	main = heaviest(all, func(s share) result.Number { return s.total }, min(totalOf(all)/sample.MinorShare, result.Seconds(prolonged)))
 	return main, totalOf(all) - totalOf(main)
 }
 
@@ -96,7 +96,7 @@ func waits(kind result.IncidentKind, reasons []result.Reason) (text i18n.Text) {
 		reasons = waiting
 	}
 	main, rest := mainWaits(reasons)
-	remains := kind == result.Down && rest >= seconds(transition)
+	remains := kind == result.Down && rest >= result.Seconds(transition)
 	var until result.Number
 	for _, s := range main {
 		var duration i18n.Text

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -23,7 +24,7 @@ func (b *builder) whyDeadLettered(subscriber string) (text i18n.Text) {
 	byReason := map[string][]string{}
 	for _, e := range b.run.Events {
 		if e.Kind == "dead-lettering" {
-			byReason[e.Text] = appendNew(byReason[e.Text], b.streamsOf([]string{e.Partition})...)
+			byReason[e.Text] = sliceutil.AppendNew(byReason[e.Text], b.streamsOf([]string{e.Partition})...)
 		}
 	}
 	var unread []string

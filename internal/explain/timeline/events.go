@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/runview"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
@@ -81,7 +82,7 @@ func (b *builder) gatherWitnesses(i int) group {
 	first := b.run.Events[i]
 	g := b.gather(i, func(e runview.Event) bool { return slices.Equal(e.About, first.About) })
 	if len(g.hosts) == 1 {
-		g.about = appendNew(g.about, b.gather(i, func(e runview.Event) bool { return e.Host == first.Host }).about...)
+		g.about = sliceutil.AppendNew(g.about, b.gather(i, func(e runview.Event) bool { return e.Host == first.Host }).about...)
 		slices.Sort(g.about)
 	}
 	return g
@@ -151,7 +152,7 @@ func (b *builder) backoffEvent(i int, e runview.Event) entry {
 	})
 	return entry{kind: result.MomentUndone, weight: essential, text: i18n.Textf(
 		"a connection from %s to %s stays silent until %s: TCP doubles the wait for its next retransmission with each failed attempt",
-		e.Host, e.About[0], clock(seconds(e.At+sim.Time(longest))))}
+		e.Host, e.About[0], clock(result.Seconds(e.At+sim.Time(longest))))}
 }
 
 // losesToRetention reports whether retention has deleted messages that a group had not read.

@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/faults/faultkind"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/runview"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
@@ -70,14 +70,14 @@ func (b *builder) faultEnd(f *faults.Window, e entry) {
 	switch {
 	case len(held) > 0 && len(f.Sides) > 0:
 		e.text = i18n.Textf("the network fault that began at %s ends, but another one still affects %s",
-			clock(seconds(f.From)), names(held))
+			clock(result.Seconds(f.From)), names(held))
 	case len(free.Hosts) == 0 && stopsHost(f):
 		e.text = i18n.Textf("the restart of %s is due, but another fault prevents it", names(held))
 	case len(free.Hosts) == 0 && f.Action == "pause" && b.faultHolds(held[0], f.To, stopsHost):
 		return // the frozen process is gone
 	case len(free.Hosts) == 0:
 		e.text = i18n.Textf("the fault that began at %s ends, but another one still affects %s",
-			clock(seconds(f.From)), names(held))
+			clock(result.Seconds(f.From)), names(held))
 	default:
 		e.text = endOfFault(&free, b.hosts(free.Hosts))
 		if e.text.IsZero() {
@@ -135,17 +135,17 @@ func (b *builder) stillHeld(f *faults.Window) (held []string) {
 			continue // the power does return, although the process stays down
 		}
 		if len(f.Sides) > 0 {
-			held = appendNew(held, o.Hosts...) // every link between the sides of f may belong to it too
+			held = sliceutil.AppendNew(held, o.Hosts...) // every link between the sides of f may belong to it too
 			continue
 		}
-		held = appendNew(held, without(f.Hosts, without(f.Hosts, o.Hosts))...)
+		held = sliceutil.AppendNew(held, without(f.Hosts, without(f.Hosts, o.Hosts))...)
 	}
 	return held
 }
 
-func cutsPower(f *faults.Window) bool { return faultkind.Of(f.Action).CutsPower }
+func cutsPower(f *faults.Window) bool { return faults.KindOf(f.Action).CutsPower }
 
-func stopsHost(f *faults.Window) bool { return !f.Operation && faultkind.Of(f.Action).EndsProcess }
+func stopsHost(f *faults.Window) bool { return !f.Operation && faults.KindOf(f.Action).EndsProcess }
 
 // processOf returns the process that a fault is aimed at, or "" for the main process of its hosts.
 func processOf(f *faults.Window) string {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/runview"
 )
 
@@ -23,7 +24,7 @@ func Origin(run *runview.Run, occurrences []faults.Window) i18n.Text {
 	if len(f.Sides) == 0 {
 		f.Hosts = nil
 		for _, o := range occurrences {
-			f.Hosts = appendNew(f.Hosts, o.Hosts...)
+			f.Hosts = sliceutil.AppendNew(f.Hosts, o.Hosts...)
 		}
 		slices.SortStableFunc(f.Hosts, func(a, b string) int { return position(a) - position(b) })
 	}
@@ -237,7 +238,7 @@ func groupsOf(pairs [][2][]string) string {
 	var groups []string
 	for _, pair := range pairs {
 		for _, side := range pair {
-			groups = appendNew(groups, "["+strings.Join(side, ", ")+"]")
+			groups = sliceutil.AppendNew(groups, "["+strings.Join(side, ", ")+"]")
 		}
 	}
 	return strings.Join(groups, " ")

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/models/kafka/client"
@@ -141,7 +142,7 @@ func joinHarms(harms []result.Harm) (all []harmGroup) {
 		}
 		g := &all[i]
 		g.Count, g.First, g.Last = g.Count+h.Count, min(g.First, h.First), max(g.Last, h.Last)
-		g.Partitions = appendNew(slices.Clone(g.Partitions), h.Partitions...)
+		g.Partitions = sliceutil.AppendNew(slices.Clone(g.Partitions), h.Partitions...)
 		if len(h.Partitions) == 0 {
 			g.Partitions = nil // not known for all of them
 		}

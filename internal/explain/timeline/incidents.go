@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/ledger"
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/models"
@@ -48,7 +49,7 @@ func isLesser(in *result.Incident, all []result.Incident) bool {
 	worse := slices.DeleteFunc(slices.Clone(all), func(o result.Incident) bool { return o.Side != in.Side || !o.Worse(in) })
 	sameKind := func(o result.Incident) bool { return o.Kind == in.Kind }
 	return (len(worse) >= maxIncidents && slices.ContainsFunc(worse, sameKind)) || slices.ContainsFunc(worse, func(o result.Incident) bool {
-		dwarfs := sameKind(o) && !in.Open && in.Length() < min(o.Length()/sample.MinorShare, seconds(2*transition))
+		dwarfs := sameKind(o) && !in.Open && in.Length() < min(o.Length()/sample.MinorShare, result.Seconds(2*transition))
 		edge := in.Kind != result.Down && in.Length() < o.Length() && in.From < o.To && o.From < in.To
 		return o.Subscriber == in.Subscriber && (dwarfs || (edge && ledger.MainReason(&o).Text == ledger.MainReason(in).Text))
 	})
@@ -83,7 +84,7 @@ func (b *builder) resumes(in *result.Incident) bool {
 // continues reports whether another incident holds up some of the same traffic just after downtime has ended. Catching
 // up on a backlog does not count.
 func continues(other, in *result.Incident) bool {
-	write, after := in.Side == result.WriteSide, in.To+seconds(slack)
+	write, after := in.Side == result.WriteSide, in.To+result.Seconds(slack)
 	sameClients := other.Side == in.Side && other.Subscriber == in.Subscriber && (!write || intersect(other.Clients, in.Clients))
 	holds := func(p [2]result.Number) bool {
 		return p[1] > after && ((other.Kind == result.Down && p[0] < after) || (write && p[0] < in.From))
@@ -95,7 +96,7 @@ func continues(other, in *result.Incident) bool {
 // spoils reports whether the messages with which downtime ends may be among those that are not kept, or not replicated.
 func spoils(h *result.Harm, in *result.Incident) bool {
 	unsafe := h.Kind == result.HarmLost || h.Kind == result.HarmDiscarded || h.Kind == result.HarmWeak
-	atEnd := h.First <= in.To+seconds(slack) && h.Last >= in.To+seconds(slack)
+	atEnd := h.First <= in.To+result.Seconds(slack) && h.Last >= in.To+result.Seconds(slack)
 	return atEnd && ((unsafe && in.Side == result.WriteSide) || h.DroppedAtOnce()) && (len(h.Partitions) == 0 || intersect(h.Partitions, in.Partitions))
 }
 
@@ -111,7 +112,7 @@ func (b *builder) leaderless(in *result.Incident) (units []string) {
 		// A RocketMQ broker serves nothing before it is ready, however soon that is.
 		starting := b.run.Model == "rocketmq" && b.isKilled(leader, end-transition+instant)
 		if last != "" && (leader == "" || starting || b.isKilled(leader, end)) {
-			units = appendNew(units, unit)
+			units = sliceutil.AppendNew(units, unit)
 		}
 	}
 	return units
@@ -120,7 +121,7 @@ func (b *builder) leaderless(in *result.Incident) (units []string) {
 // isUneven reports whether some of the traffic of downtime was down for less than its length.
 func isUneven(in *result.Incident) bool {
 	return in.Uneven || slices.ContainsFunc(in.ByPartition, func(p result.PartitionReasons) bool {
-		return len(p.Reasons) > 0 && p.Reasons[len(p.Reasons)-1].To < in.To-seconds(slack)
+		return len(p.Reasons) > 0 && p.Reasons[len(p.Reasons)-1].To < in.To-result.Seconds(slack)
 	})
 }
 

@@ -42,7 +42,7 @@ func (b *builder) kafkaClusterEvent(i int, e runview.Event) entry {
 		}
 		terms := b.controllers
 		if k := slices.IndexFunc(terms, func(t term) bool { return t.from == e.At }); k > 0 && e.At-terms[k-1].to >= prolonged {
-			out.text = i18n.Textf("%s; there was no controller for %s", out.text, Length(seconds(e.At-terms[k-1].to)))
+			out.text = i18n.Textf("%s; there was no controller for %s", out.text, Length(result.Seconds(e.At-terms[k-1].to)))
 		}
 	}
 	return out

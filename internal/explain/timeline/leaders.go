@@ -6,6 +6,7 @@ import (
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/runview"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
@@ -169,7 +170,7 @@ func (b *builder) coordinated(host string, at sim.Time) i18n.Text {
 			continue
 		}
 		if e := b.run.Events[later[i]]; (e.Kind == "leader-lost" && e.Host == host) || strings.Contains(e.Text, " after "+host+",") {
-			groups = appendNew(groups, in.Subscriber)
+			groups = sliceutil.AppendNew(groups, in.Subscriber)
 		}
 	}
 	if len(groups) == 0 {
@@ -234,7 +235,7 @@ func (b *builder) elections(i int) {
 			}
 			all[k].partitions = append(all[k].partitions, e.Partition)
 			if _, last := b.leaders.before(e.Partition, e.At); e.Kind == "promoted" && b.staysMaster(last, e.Partition, e.At) {
-				rivals = appendNew(rivals, last)
+				rivals = sliceutil.AppendNew(rivals, last)
 			}
 		}
 	}
@@ -407,7 +408,7 @@ func (b *builder) isrChanges(since sim.Time) {
 		if i < 0 || slices.ContainsFunc(all[i+1:], func(c *change) bool { return slices.Contains(c.partitions, s.Partition) }) {
 			i, all = len(all), append(all, &change{at: s.At, joins: joins, hosts: hosts, isr: s.Hosts})
 		}
-		all[i].partitions = appendNew(all[i].partitions, s.Partition)
+		all[i].partitions = sliceutil.AppendNew(all[i].partitions, s.Partition)
 	}
 	for _, c := range all {
 		sortNames(c.hosts)

@@ -76,7 +76,7 @@ func (b *builder) noteMissingSupervisor(i int, text i18n.Text) i18n.Text {
 		return text
 	}
 	return i18n.Textf("%s; no supervisor is simulated, so it stays down until mqsim restarts it at the end of the load, at %s",
-		text, clock(seconds(b.run.Duration)))
+		text, clock(result.Seconds(b.run.Duration)))
 }
 
 // FindExits returns the servers whose process ended on its own since the load began, in order of time.
@@ -93,8 +93,8 @@ func FindExits(run *runview.Run) (exits []result.Exit) {
 			}
 			continue
 		}
-		text := i18n.Textf("%s exits on its own at %s (%s)", e.Host, clock(seconds(e.At)), withoutService(e.Message))
-		exits = append(exits, result.Exit{Host: e.Host, At: seconds(e.At), Times: 1, Text: typeset(b.noteMissingSupervisor(i, text))})
+		text := i18n.Textf("%s exits on its own at %s (%s)", e.Host, clock(result.Seconds(e.At)), withoutService(e.Message))
+		exits = append(exits, result.Exit{Host: e.Host, At: result.Seconds(e.At), Times: 1, Text: typeset(b.noteMissingSupervisor(i, text))})
 	}
 
 	for i, exit := range exits {
@@ -117,7 +117,7 @@ func (b *builder) clientRestart(e runview.Event) entry {
 	for _, f := range b.run.Faults {
 		restarts := f.Action == "restart-client" && f.Op != nil && len(f.Hosts) <= maxConsumers && slices.Contains(f.Hosts, e.Host)
 		if restarts && f.From+simultaneous <= e.At && e.At <= f.To {
-			out.text = i18n.Textf("%s has shut down, and is started again at %s", e.Host, clock(seconds(e.At+f.Op.Took)))
+			out.text = i18n.Textf("%s has shut down, and is started again at %s", e.Host, clock(result.Seconds(e.At+f.Op.Took)))
 		}
 	}
 	return out
@@ -129,11 +129,11 @@ func (b *builder) shutdown(i int, e runview.Event) entry {
 	restarts := func(f faults.Window) bool { return f.Action == "restart" && f.From <= e.At && e.At <= f.To }
 	switch took, next := b.slowShutdown(i), b.nextOfProcess(i, 1); {
 	case took > 0:
-		out.kind, out.text = result.MomentFailure, i18n.Textf("%s completes its shutdown only now, after %s", e.Host, Length(seconds(took)))
+		out.kind, out.text = result.MomentFailure, i18n.Textf("%s completes its shutdown only now, after %s", e.Host, Length(result.Seconds(took)))
 	case b.faultHolds(e.Host, e.At, func(f *faults.Window) bool { return f.Action == "stop" }):
 	case slices.ContainsFunc(b.run.Faults, restarts) && !b.ongoing && next >= 0 && b.run.Events[next].Kind == "process-ready":
 		b.merged[next] = true
-		out.text = i18n.Textf("%s shuts down, and is up again at %s", e.Host, clock(seconds(b.run.Events[next].At)))
+		out.text = i18n.Textf("%s shuts down, and is up again at %s", e.Host, clock(result.Seconds(b.run.Events[next].At)))
 	default:
 		out.text = i18n.Textf("%s shuts down", e.Host)
 	}
@@ -209,9 +209,9 @@ func (b *builder) startup(i int) {
 	switch {
 	case booted >= 0 && start >= 0:
 		text = i18n.Textf("%s; booting the OS took %s and starting the process %s",
-			text, Length(seconds(booted-start)), Length(seconds(e.At-booted)))
+			text, Length(result.Seconds(booted-start)), Length(result.Seconds(e.At-booted)))
 	case start >= 0:
-		text = i18n.Textf("%s, %s after the restart at %s", text, Length(seconds(e.At-start)), clock(seconds(start)))
+		text = i18n.Textf("%s, %s after the restart at %s", text, Length(result.Seconds(e.At-start)), clock(result.Seconds(start)))
 	}
 	b.add(entry{at: e.At, host: hosts[0], kind: result.MomentBack, weight: notable, text: text, repeats: key})
 }

@@ -128,7 +128,7 @@ func (b *builder) mirrorSync(i int) i18n.Text {
 			return o.Kind == b.run.Events[i].Kind && o.Partition == e.Partition && o.At-b.run.Events[i].At <= simultaneous
 		}
 		if first := b.run.Events[i]; len(queues) == 1 && e.Host == first.Host && (e.Kind == "host-down" || (e.Kind == "process-died" && e.Partition == "")) {
-			return i18n.Textf("mirror synchronisation of %s begins, and is cut short when %s goes down at %s", names(queues), e.Host, clock(seconds(e.At)))
+			return i18n.Textf("mirror synchronisation of %s begins, and is cut short when %s goes down at %s", names(queues), e.Host, clock(result.Seconds(e.At)))
 		}
 		if e.Kind != "sync-finished" || slices.ContainsFunc(b.run.Events[i+k:], goesOn) {
 			continue
@@ -136,7 +136,7 @@ func (b *builder) mirrorSync(i int) i18n.Text {
 		pending = without(pending, []string{e.Partition})
 		if len(pending) == 0 {
 			return i18n.Pluralf(len(queues), "the mirrors of %s are synchronised, which takes %s", "the mirrors of %s are synchronised, which takes up to %s",
-				names(queues), Length(seconds(e.At-b.run.Events[i].At)))
+				names(queues), Length(result.Seconds(e.At-b.run.Events[i].At)))
 		}
 	}
 	return i18n.Textf("mirror synchronisation of %s begins", names(queues))

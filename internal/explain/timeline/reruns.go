@@ -6,6 +6,7 @@ import (
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -31,15 +32,15 @@ var networkNouns = map[string]i18n.Msg{
 // WithoutFault describes a rerun that lacks all occurrences of a fault or operation, given the first of them.
 func WithoutFault(f *faults.Window, all []faults.Window) i18n.Text {
 	var hosts []string
-	when := i18n.Textf("at %s", clock(seconds(f.From)))
+	when := i18n.Textf("at %s", clock(result.Seconds(f.From)))
 	for i := range all {
 		if o := &all[i]; o.Name == f.Name {
 			if o.Op != nil {
-				hosts = appendNew(hosts, o.Op.Order...)
+				hosts = sliceutil.AppendNew(hosts, o.Op.Order...)
 			}
-			hosts = appendNew(hosts, o.Hosts...)
+			hosts = sliceutil.AppendNew(hosts, o.Hosts...)
 			if o.From > f.From {
-				when = i18n.Textf("from %s on", clock(seconds(f.From)))
+				when = i18n.Textf("from %s on", clock(result.Seconds(f.From)))
 			}
 		}
 	}

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/faults/faultkind"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/explain/runview"
 	"github.com/mqsim/mqsim/models"
@@ -233,7 +232,7 @@ func (b *builder) wasAhead(slave string, i int) bool {
 func (b *builder) pageCacheAssumption(r *result.Result) {
 	i := slices.IndexFunc(b.run.Faults, func(f faults.Window) bool {
 		isMaster := func(host string) bool { return len(b.leaders.ledBy(host, f.From)) > 0 }
-		return faultkind.Of(f.Action).SlowsDisk && f.TookHold && slices.ContainsFunc(f.Hosts, isMaster)
+		return faults.KindOf(f.Action).SlowsDisk && f.TookHold && slices.ContainsFunc(f.Hosts, isMaster)
 	})
 	if i < 0 || b.value(models.Broker, "flushDiskType") != "ASYNC_FLUSH" ||
 		slices.ContainsFunc(r.Incidents, func(in result.Incident) bool { return in.Side == result.WriteSide }) {

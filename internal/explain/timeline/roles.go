@@ -33,7 +33,7 @@ func Roles(run *runview.Run) []result.Role {
 func splitRole(model, host, role string, since, until sim.Time, terms []term) (spans []result.Role) {
 	add := func(from, to sim.Time, also string) {
 		if to > from {
-			spans = append(spans, result.Role{Host: host, From: seconds(from), To: seconds(to), Role: role, Also: also})
+			spans = append(spans, result.Role{Host: host, From: result.Seconds(from), To: result.Seconds(to), Role: role, Also: also})
 		}
 	}
 	kraft := role == "controller" && model == "kafka" // the role says it already

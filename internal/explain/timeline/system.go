@@ -8,6 +8,7 @@ import (
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/runview"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
@@ -71,12 +72,14 @@ func (s *system) values(section models.Section, name string) (values []string) {
 					if name == "acks" && impliesAcksAll(set) {
 						text = "all"
 					}
-					values = appendNew(values, text)
+					if !slices.Contains(values, text) {
+						values = append(values, text)
+					}
 				}
 			})
 		}
 	}
-	s.named = appendNew(s.named, name)
+	s.named = sliceutil.AppendNew(s.named, name)
 	return values
 }
 
@@ -132,7 +135,10 @@ func (s *system) byStream(section models.Section, name string) string {
 		if kind := one.value(models.Queue, "x-queue-type"); strings.HasSuffix(name, "delivery-limit") && kind != "quorum" {
 			value = "" // only quorum queues have one
 		}
-		values, streams[value] = appendNew(values, value), append(streams[value], stream.Name)
+		if streams[value] == nil {
+			values = append(values, value)
+		}
+		streams[value] = append(streams[value], stream.Name)
 	}
 	if len(values) < 2 {
 		return ""
@@ -188,7 +194,7 @@ func (s *system) addSetup() {
 			continue
 		}
 		for _, d := range f.Op.Definition {
-			s.settings = appendNew(s.settings, d.Name+"="+d.Value)
+			s.settings = sliceutil.AppendNew(s.settings, d.Name+"="+d.Value)
 		}
 	}
 }
@@ -210,7 +216,7 @@ func (s *system) byRole(name string, changed models.Section) (all []string) {
 // replicas returns the numbers of replicas that the partitions or queues have at the start.
 func (s *system) replicas() (counts []string) {
 	for _, l := range s.run.Start.Leaders {
-		counts = appendNew(counts, i18n.Number(l.Replicas))
+		counts = sliceutil.AppendNew(counts, i18n.Number(l.Replicas))
 	}
 	return counts
 }

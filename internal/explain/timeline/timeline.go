@@ -9,8 +9,8 @@ import (
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/interval"
 	"github.com/mqsim/mqsim/internal/explain/runview"
-	"github.com/mqsim/mqsim/models/workload/lookup"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -62,8 +62,8 @@ type builder struct {
 	entries []entry
 
 	controllers []term
-	windows     *lookup.Periods[faults.Window, sim.Time] // the faults of the run
-	faultEnds   map[faultEnd]bool                        // those that have an entry
+	windows     *interval.Tree[faults.Window, sim.Time] // the faults of the run
+	faultEnds   map[faultEnd]bool                       // those that have an entry
 }
 
 func newBuilder(run *runview.Run) *builder {
@@ -71,7 +71,7 @@ func newBuilder(run *runview.Run) *builder {
 		run: run, terms: termsOf(run.Model), leaders: leadersOf(run),
 		merged: map[int]bool{}, shares: map[string]string{}, sources: map[string]string{},
 		controllers: controllerTerms(run), faultEnds: map[faultEnd]bool{},
-		windows: lookup.NewPeriods(run.Faults, func(f faults.Window) (sim.Time, sim.Time) { return f.From, f.To }),
+		windows: interval.NewTree(run.Faults, func(f faults.Window) (sim.Time, sim.Time) { return f.From, f.To }),
 	}
 }
 
@@ -102,7 +102,7 @@ func Recent(run *runview.Run, since sim.Time, outages []result.Outage) []result.
 	b.faults()
 	b.events(since)
 	for _, o := range outages {
-		if o.Scope == "full" && !o.Open && o.To-o.From >= seconds(simultaneous) {
+		if o.Scope == "full" && !o.Open && o.To-o.From >= result.Seconds(simultaneous) {
 			b.add(entry{at: timeOf(o.To), kind: result.MomentResumed, weight: essential,
 				text: resumed(i18n.T(allWrites), o.To-o.From)})
 		}
@@ -131,14 +131,12 @@ func (b *builder) moments(since sim.Time) []result.Moment {
 	for _, e := range b.entries {
 		if e.at >= since {
 			out = append(out, result.Moment{
-				T: seconds(e.at), Host: e.host, Kind: e.kind, Text: typeset(e.text), Because: typeset(e.because),
+				T: result.Seconds(e.at), Host: e.host, Kind: e.kind, Text: typeset(e.text), Because: typeset(e.because),
 				Reruns: typeset(e.reruns), Minor: e.weight < notable,
 			})
 		}
 	}
 	return out
 }
-
-func seconds(t sim.Time) result.Number { return result.Seconds(int64(t)) }
 
 func timeOf(n result.Number) sim.Time { return sim.Time(n.Nanoseconds()) }

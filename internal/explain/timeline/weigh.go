@@ -40,10 +40,10 @@ func (b *builder) foldRepeats() {
 			s.seen++
 			switch {
 			case s.seen == 1 && s.varies:
-				e.text = i18n.Textf("%s (the first of %s such events; the last is at %s)", e.text, i18n.Number(s.count), clock(seconds(s.last)))
+				e.text = i18n.Textf("%s (the first of %s such events; the last is at %s)", e.text, i18n.Number(s.count), clock(result.Seconds(s.last)))
 			case s.seen == 1:
 				e.text = i18n.Textf("%s (the first of %s times; the last is at %s)",
-					e.text, i18n.Number(s.count), clock(seconds(s.last)))
+					e.text, i18n.Number(s.count), clock(result.Seconds(s.last)))
 			case s.seen > maxRepeats:
 				continue
 			default:

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/runview"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
@@ -89,7 +90,7 @@ func (b *builder) partitions(list []string) i18n.Text {
 		if !ok && !slices.Contains(b.leaders.partitions, name) {
 			return names(list) // a topic: the producer had no route
 		}
-		groups = appendNew(groups, group)
+		groups = sliceutil.AppendNew(groups, group)
 		if ok {
 			queues[group] = append(queues[group], queue)
 		}
@@ -122,15 +123,6 @@ func (b *builder) hosts(list []string) i18n.Text {
 		return i18n.T("all brokers")
 	}
 	return names(list)
-}
-
-func appendNew(list []string, items ...string) []string {
-	for _, item := range items {
-		if !slices.Contains(list, item) {
-			list = append(list, item)
-		}
-	}
-	return list
 }
 
 // without returns the items of list that are not in other.

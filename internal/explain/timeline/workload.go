@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/runview"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
@@ -82,9 +83,9 @@ func (s *system) prefetch() i18n.Text {
 	var limits, all []string // the latter of all consumers, with or without a limit
 	for _, stream := range s.run.Streams {
 		for _, g := range stream.Consumers {
-			all = appendNew(all, i18n.Number(g.Prefetch))
+			all = sliceutil.AppendNew(all, i18n.Number(g.Prefetch))
 			if g.Prefetch > 0 {
-				limits = appendNew(limits, i18n.Number(g.Prefetch)+s.ofStream(stream.Name))
+				limits = sliceutil.AppendNew(limits, i18n.Number(g.Prefetch)+s.ofStream(stream.Name))
 			}
 		}
 	}
@@ -126,7 +127,7 @@ func (s *system) failuresAndStarts(consumers []models.ConsumerGroup) (parts []i1
 			late[g.Start] += g.Count
 		}
 		for _, id := range g.Poison {
-			poison = appendNew(poison, id.String())
+			poison = sliceutil.AppendNew(poison, id.String())
 		}
 	}
 	if fails > 0 {
@@ -153,11 +154,11 @@ func (s *system) modes(consumers []models.ConsumerGroup) (parts []i18n.Text) {
 	var sends, acks []string
 	for _, stream := range s.run.Streams {
 		for _, g := range stream.Producers {
-			sends = appendNew(sends, [...]string{models.Async: "async", models.Sync: "sync", models.OneWay: "oneway"}[g.Send])
+			sends = sliceutil.AppendNew(sends, [...]string{models.Async: "async", models.Sync: "sync", models.OneWay: "oneway"}[g.Send])
 		}
 	}
 	for _, g := range consumers {
-		acks = appendNew(acks, [...]string{models.AckAfter: "after", models.AckBefore: "before", models.AckAuto: "auto"}[g.Ack])
+		acks = sliceutil.AppendNew(acks, [...]string{models.AckAfter: "after", models.AckBefore: "before", models.AckAuto: "auto"}[g.Ack])
 	}
 	if len(sends) > 0 && !slices.Equal(sends, []string{"async"}) {
 		parts = append(parts, i18n.Raw("send: "+strings.Join(sends, "/")))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/criticalpath"
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/models/blocker"
@@ -51,7 +52,7 @@ const (
 // forecast, and says of every other cause whether its timer ended the wait.
 func Decide(c Case) []Finding {
 	// Repeated timeouts of a client end nothing: they go on until something else changes.
-	c.Path = filter(c.Path, func(t Stretch) bool {
+	c.Path = sliceutil.Filter(c.Path, func(t Stretch) bool {
 		return !t.Client || t.End != criticalpath.Deadline || t.Timer == "" || t.Setting != ""
 	})
 	var spans []span
@@ -70,7 +71,7 @@ func Decide(c Case) []Finding {
 		if k := slices.IndexFunc(later, same); k >= 0 {
 			f.Role = findings[i+1+k].Role
 		} else if !c.Open || len(later) > 0 {
-			f.Role, f.Until = c.endOf(filter(spans, same), later)
+			f.Role, f.Until = c.endOf(sliceutil.Filter(spans, same), later)
 		}
 	}
 	return findings
@@ -83,7 +84,7 @@ func (c *Case) causesOf(i int) (pieces []span) {
 		x.Cause = detour
 		return []span{x}
 	}
-	stretches := filter(c.Path, func(t Stretch) bool { return c.Down && x.Overlap(t.From, t.To) > 0 && c.overrules(t, x) })
+	stretches := sliceutil.Filter(c.Path, func(t Stretch) bool { return c.Down && x.Overlap(t.From, t.To) > 0 && c.overrules(t, x) })
 	var covered sim.Time
 	for _, t := range stretches {
 		covered += x.Overlap(t.From, t.To)
@@ -112,7 +113,7 @@ func (c *Case) detourOf(x span) blocker.Cause {
 	case isPrimary(x) && x.Kind != blocker.Idle && x.Kind != blocker.SlowConsumer:
 		return blocker.Cause{}
 	}
-	sampled := filter(c.Spans, func(o span) bool { return d.Setting == "" && o.Kind == d.Kind && o.Has(blocker.Selective) })
+	sampled := sliceutil.Filter(c.Spans, func(o span) bool { return d.Setting == "" && o.Kind == d.Kind && o.Has(blocker.Selective) })
 	return cmp.Or(mainCause(sampled), d.Cause)
 }
 

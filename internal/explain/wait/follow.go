@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sort"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/blocker"
@@ -44,7 +45,7 @@ func deciding(ev *sample.Evidence, k lane) []span {
 	var refused []span
 	for _, other := range ev.Concurrent[k] {
 		if is(other.Cause, closed) {
-			for _, x := range filter(sample.Within(spans, other.From, other.To), isClientWait) {
+			for _, x := range sliceutil.Filter(sample.Within(spans, other.From, other.To), isClientWait) {
 				refused = append(refused, span{Cause: other.Cause, From: max(x.From, other.From), To: min(x.To, other.To)})
 			}
 		}

@@ -4,10 +4,10 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/models/workload"
-	"github.com/mqsim/mqsim/models/workload/lookup"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -92,7 +92,7 @@ func widen(ev *sample.Evidence, in *result.Incident, all []result.Incident, limi
 	}
 	var own span
 	own.From, own.To = period(in)
-	longer := filter(all, func(o result.Incident) bool {
+	longer := sliceutil.Filter(all, func(o result.Incident) bool {
 		from, to := period(&o)
 		alike := o.Side == in.Side && o.Kind == result.Down && in.Kind == result.Down && sample.Most(own.Overlap(from, to), own.Length())
 		return alike && (from < own.From-retryLag || (limit != 1 && to > own.To+retryLag)) && slices.Contains(o.Clients, in.Clients[0])
@@ -102,7 +102,7 @@ func widen(ev *sample.Evidence, in *result.Incident, all []result.Incident, limi
 			used[part] = false
 		}
 	}
-	named := lookup.Set(in.Partitions)
+	named := sliceutil.Set(in.Partitions)
 	for i, part := range ev.History.Parts() {
 		if used[i] || named[part.Name] {
 			names = append(names, part.Name)
@@ -120,7 +120,7 @@ func bystanders(ev *sample.Evidence, in *result.Incident) (found bool, buffer bl
 	from, to := period(in)
 	lanes, others := ev.Lanes(scopeOf(in))
 	blocked := func(k lane) bool {
-		return sample.Most(sample.Covered(filter(sample.Within(ev.Log[k], from, to), isPrimary), from, to), to-from)
+		return sample.Most(sample.Covered(sliceutil.Filter(sample.Within(ev.Log[k], from, to), isPrimary), from, to), to-from)
 	}
 	culprit := slices.ContainsFunc(slices.Concat(lanes, others), blocked)
 	for _, k := range slices.DeleteFunc(lanes, blocked) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/blocker"
@@ -29,7 +30,7 @@ func Propose(ev *sample.Evidence, in *result.Incident) []Proposal {
 		return []Proposal{{own, whole.spans(in, own, others)}}
 	}
 	for i, c := range cohorts {
-		beside := filter(all, func(k lane) bool {
+		beside := sliceutil.Filter(all, func(k lane) bool {
 			return !k.Read && !slices.Contains(c.Lanes, k) && slices.ContainsFunc(c.Lanes, func(o lane) bool { return o.Client == k.Client })
 		})
 		// A ballot of its own does not name the clients of other partitions.
@@ -91,8 +92,8 @@ func (b *ballot) cohorts(lanes []lane, down bool) (cohorts []Proposal) {
 	var partitions []Proposal
 	for i, k := range lanes { // they are in order of their partitions
 		if i == 0 || lanes[i-1].Part != k.Part {
-			own := filter(lanes, func(o lane) bool { return o.Part == k.Part })
-			partitions = append(partitions, Proposal{own, filter(smooth(b.vote(own, nil)), isPrimary)})
+			own := sliceutil.Filter(lanes, func(o lane) bool { return o.Part == k.Part })
+			partitions = append(partitions, Proposal{own, sliceutil.Filter(smooth(b.vote(own, nil)), isPrimary)})
 		}
 	}
 	slices.SortStableFunc(partitions, func(x, y Proposal) int {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/sim"
@@ -69,7 +70,7 @@ func longestFirst(spans []sample.Span) (out []sample.Span) {
 		total[s.Cause] += s.Length()
 	}
 	slices.SortStableFunc(out, func(a, b span) int { return cmp.Compare(total[b.Cause], total[a.Cause]) })
-	return filter(out, func(s span) bool { return !sample.Minor(total[s.Cause], total[out[0].Cause]) })
+	return sliceutil.Filter(out, func(s span) bool { return !sample.Minor(total[s.Cause], total[out[0].Cause]) })
 }
 
 // mainCause returns the cause with the most time, or zero.
@@ -119,13 +120,3 @@ func settle(spans []span) (out []span) {
 
 // near reports whether the samples cannot tell two times apart.
 func near(a, b sim.Time) bool { return max(a-b, b-a) <= sample.Resolution }
-
-// filter returns the matching elements in a new slice.
-func filter[T any](list []T, keep func(T) bool) (out []T) {
-	for _, x := range list {
-		if keep(x) {
-			out = append(out, x)
-		}
-	}
-	return out
-}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/models/workload"
@@ -47,7 +48,7 @@ func newBallot(ev *sample.Evidence, lanes []lane, from, to sim.Time) *ballot {
 		}
 	}
 	candidate := joinClients(all, total, ev.IsClient)
-	lossy := filter(all, func(c blocker.Cause) bool { return c.Kind == blocker.SlowNetwork && c.Has(blocker.Lossy) })
+	lossy := sliceutil.Filter(all, func(c blocker.Cause) bool { return c.Kind == blocker.SlowNetwork && c.Has(blocker.Lossy) })
 	if host := commonEnd(lossy); host != "" { // a sample finds every lossy link, whether or not it is the one that delays
 		for _, c := range lossy {
 			candidate[c] = lossyHost.On(host, blocker.Named(host))
@@ -71,12 +72,12 @@ func joinClients(all []blocker.Cause, total map[blocker.Cause]sim.Time, isClient
 	}
 	for _, family := range families { //mqsim:unordered each sets the keys of its own members
 		longest := slices.MaxFunc(family, func(a, b blocker.Cause) int { return cmp.Compare(total[a], total[b]) })
-		told := filter(family, func(c blocker.Cause) bool { return !sample.Minor(total[c], total[longest]) })
+		told := sliceutil.Filter(family, func(c blocker.Cause) bool { return !sample.Minor(total[c], total[longest]) })
 		slices.SortStableFunc(told, func(a, b blocker.Cause) int { return slices.Compare(a.Hosts(), b.Hosts()) })
 		one, named := told[0], told[0].Hosts()
 		own := len(named)
 		for _, c := range told[1:] {
-			named = append(named, filter(c.Hosts(), func(host string) bool { return !slices.Contains(named, host) })...)
+			named = append(named, sliceutil.Filter(c.Hosts(), func(host string) bool { return !slices.Contains(named, host) })...)
 		}
 		if len(named) > own {
 			one = likewise.Because(one, blocker.Named(named[own:]...))
@@ -93,7 +94,7 @@ func commonEnd(links []blocker.Cause) string {
 	if len(links) == 0 {
 		return ""
 	}
-	common := filter(links[0].Root().Hosts(), func(host string) bool {
+	common := sliceutil.Filter(links[0].Root().Hosts(), func(host string) bool {
 		return !slices.ContainsFunc(links, func(c blocker.Cause) bool { return !slices.Contains(c.Root().Hosts(), host) })
 	})
 	if len(common) != 1 {
@@ -105,7 +106,7 @@ func commonEnd(links []blocker.Cause) string {
 // vote returns the prevailing causes of some lanes as consecutive spans. others are further lanes of the same producers,
 // which count where these have no cause of their own: a producer's buffer, threads and transactions are shared.
 func (b *ballot) vote(own, others []lane) (spans []span) {
-	others = filter(others, func(o lane) bool {
+	others = sliceutil.Filter(others, func(o lane) bool {
 		return slices.ContainsFunc(own, func(k lane) bool { return k.Client == o.Client }) && b.canBeHeldUp(o)
 	})
 	times := []sim.Time{b.from, b.to}
@@ -119,7 +120,7 @@ func (b *ballot) vote(own, others []lane) (spans []span) {
 	for i, t := range times[:len(times)-1] {
 		c := b.prevailing(own, t)
 		if sample.Secondary(c) {
-			holding := filter(others, func(k lane) bool { return b.hasOpenSends(k, t) })
+			holding := sliceutil.Filter(others, func(k lane) bool { return b.hasOpenSends(k, t) })
 			if other := b.prevailing(holding, t); !sample.Secondary(other) {
 				c = heldUp.Because(other)
 			}

@@ -199,6 +199,7 @@ func mustJSON(v any) []byte {
 	return b
 }
 
+// filter never returns nil, unlike sliceutil.Filter: a nil list of replicas means that the partition has no such list.
 func filter(list []int32, keep func(int32) bool) []int32 {
 	out := make([]int32, 0, len(list))
 	for _, id := range list {

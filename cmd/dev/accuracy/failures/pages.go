@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/cmd/internal/verify"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -67,7 +68,7 @@ func withSection(page, name, content string) (string, error) {
 
 // recordsOf returns what mqsim show says about the runs of library scenarios. A run says nothing about a scenario that has changed since.
 func recordsOf(cases []*realCase) (records []verify.Record) {
-	for _, c := range filter(cases, func(c *realCase) bool { return c.seed == 0 && c.edition == "" && c.matchesPlan() }) {
+	for _, c := range sliceutil.Filter(cases, func(c *realCase) bool { return c.seed == 0 && c.edition == "" && c.matchesPlan() }) {
 		records = append(records, verify.Record{Scenario: c.report.Scenario, System: c.stored.Name, Broker: c.stored.Model + " " + c.stored.Version,
 			Date: c.report.Date, Differs: slices.Sorted(maps.Keys(c.Differs)), Command: "mqsim verify " + c.arguments()})
 	}
@@ -82,7 +83,7 @@ type round struct{ from, to uint64 }
 func (r round) has(seed uint64) bool { return r.from <= seed && seed <= r.to }
 
 func (r round) casesOf(cases []*realCase) []*realCase {
-	return filter(cases, func(c *realCase) bool { return r.has(c.seed) })
+	return sliceutil.Filter(cases, func(c *realCase) bool { return r.has(c.seed) })
 }
 
 var (
@@ -91,12 +92,8 @@ var (
 	rounds      = []round{{1, 45}, {46, 66}, {67, 87}, {88, 105}, {106, 113}, {114, 121}, newestRound}
 )
 
-func filter(cases []*realCase, keep func(*realCase) bool) []*realCase {
-	return slices.DeleteFunc(slices.Clone(cases), func(c *realCase) bool { return !keep(c) })
-}
-
 func ofBroker(cases []*realCase, name string) []*realCase {
-	return filter(cases, func(c *realCase) bool { return strings.EqualFold(c.stored.Model, name) })
+	return sliceutil.Filter(cases, func(c *realCase) bool { return strings.EqualFold(c.stored.Model, name) })
 }
 
 // scoreSection returns the section of docs/fidelity.md.
@@ -108,7 +105,7 @@ func scoreSection(cases []*realCase) string {
 
 // detailsSection returns the blind scores by round, broker and metric.
 func detailsSection(cases []*realCase) string {
-	table := scoreHead + scoreRow("library scenarios", blindRuns(filter(cases, func(c *realCase) bool { return c.seed == 0 })))
+	table := scoreHead + scoreRow("library scenarios", blindRuns(sliceutil.Filter(cases, func(c *realCase) bool { return c.seed == 0 })))
 	for _, r := range rounds {
 		table += scoreRow(fmt.Sprintf("random, seeds %d to %d", r.from, r.to), blindRuns(r.casesOf(cases)))
 	}
@@ -128,7 +125,7 @@ func runsSection(cases []*realCase) string {
 		}
 		b.WriteString("\n")
 	}
-	calm := filter(conclusive(cases), func(c *realCase) bool { return len(c.Differs) == 0 })
+	calm := sliceutil.Filter(conclusive(cases), func(c *realCase) bool { return len(c.Differs) == 0 })
 	fmt.Fprintf(&b, "## Surprises that remain\n\nGiven the real leaders and boot times, the models have no surprise in **%d of %d** runs. "+
 		"That score is not blind, because the models were corrected from most of these runs.\n\n", len(calm), len(conclusive(cases)))
 	for _, c := range cases {

@@ -11,6 +11,7 @@ import (
 	"gopkg.in/yaml.v3"
 
 	"github.com/mqsim/mqsim/cmd/dev/accuracy/cpucost"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/testutil/exempt"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
@@ -59,7 +60,7 @@ func readTrials(t *testing.T) (trials []trial) {
 			all, err := cpucost.Read[Measurement]("testdata/real/" + setup.Name + ".jsonl")
 			require.NoError(t, err)
 
-			r := trial{Load: l, setup: setup, boots: filter(all, func(m Measurement) bool { return m.Load == l.Name })}
+			r := trial{Load: l, setup: setup, boots: sliceutil.Filter(all, func(m Measurement) bool { return m.Load == l.Name })}
 			require.NotEmpty(t, r.boots, r.id())
 			r.real, r.simulated = r.summarize(), simulated[r.id()]
 			trials = append(trials, r)
@@ -220,7 +221,7 @@ func TestModelsAgreeWithRealBrokers(t *testing.T) {
 
 func TestStoredFiguresAreWithinTheirBounds(t *testing.T) {
 	var names []string
-	for _, r := range filter(readTrials(t), forCorrections) {
+	for _, r := range sliceutil.Filter(readTrials(t), forCorrections) {
 		for _, b := range []bound{oneSend, traffic, linkRate, senderRate, topRate, lowP99} {
 			if b.applies(r) {
 				name := r.id() + "/" + b.figure

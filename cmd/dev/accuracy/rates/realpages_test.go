@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 )
 
@@ -14,11 +15,11 @@ import (
 
 // countWithin is "8 of 10".
 func (b bound) countWithin(trials []trial) string {
-	trials = filter(trials, b.applies)
+	trials = sliceutil.Filter(trials, b.applies)
 	if len(trials) == 0 {
 		return ""
 	}
-	return fmt.Sprintf("%d of %d", len(filter(trials, b.holds)), len(trials))
+	return fmt.Sprintf("%d of %d", len(sliceutil.Filter(trials, b.holds)), len(trials))
 }
 
 // scorePairs compares the ratios of the rates of any two setups under the same load.
@@ -44,7 +45,7 @@ func scorePairs(trials []trial) string {
 
 func findMedianError(trials []trial) string {
 	var errors []float64
-	for _, r := range filter(trials, topRate.applies) {
+	for _, r := range sliceutil.Filter(trials, topRate.applies) {
 		errors = append(errors, r.rateError())
 	}
 	slices.Sort(errors)
@@ -66,7 +67,7 @@ func scoreTrials(trials []trial) string {
 		{"the ratio of two setups' rates is within a factor of 1.5", scorePairs},
 		{"the simulated p99 at a steady rate is a lower bound", lowP99.countWithin},
 	} {
-		table += fmt.Sprintf("| %s | %s | %s |\n", line.title, line.score(filter(trials, heldOut)), line.score(filter(trials, forCorrections)))
+		table += fmt.Sprintf("| %s | %s | %s |\n", line.title, line.score(sliceutil.Filter(trials, heldOut)), line.score(sliceutil.Filter(trials, forCorrections)))
 	}
 	return table
 }
@@ -74,10 +75,10 @@ func scoreTrials(trials []trial) string {
 // scoreKinds returns the range of each kind of limit, and a table of them. It pools the real rates and the published ones.
 func scoreKinds(trials []trial, rows []row) (ranges map[impact.LimitKind]percents, table string) {
 	errors := map[impact.LimitKind][]float64{}
-	for _, r := range filter(trials, func(r trial) bool { return r.Limit != Steady }) {
+	for _, r := range sliceutil.Filter(trials, func(r trial) bool { return r.Limit != Steady }) {
 		errors[r.simulated.Limit] = append(errors[r.simulated.Limit], r.rateError())
 	}
-	for _, r := range filter(rows, scored) {
+	for _, r := range sliceutil.Filter(rows, scored) {
 		kind := r.limit
 		if kind == impact.LimitBandwidth && !r.Bandwidth { // the real cluster met another limit first, for which capacity takes the CPU's range
 			kind = impact.LimitCPU
@@ -132,7 +133,9 @@ func listTrials(trials []trial) string {
 
 // listPrices has the three prices of the comparison, on real brokers and simulated.
 func listPrices(trials []trial, heading string) string {
-	under := func(load string) []trial { return filter(trials, func(r trial) bool { return r.Name == load }) }
+	under := func(load string) []trial {
+		return sliceutil.Filter(trials, func(r trial) bool { return r.Name == load })
+	}
 	table, steady, top := heading+"\n|---|--:|--:|--:|--:|--:|--:|\n", under("steady"), under("max")
 	for i, one := range under("one") {
 		table += fmt.Sprintf("| %s | %s | %s | %.1f | %.1f | %s | %s |\n", one.setup.Name, round(one.real.P50/1000, 2), round(one.simulated.P50/1000, 2),

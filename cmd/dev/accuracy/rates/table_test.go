@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 )
 
@@ -65,10 +66,6 @@ func (r row) ordered() bool {
 	return order(r.Rate, r.other.Rate) == order(r.simulated, r.other.simulated)
 }
 
-func filter[T any](all []T, keep func(T) bool) []T {
-	return slices.DeleteFunc(slices.Clone(all), func(x T) bool { return !keep(x) })
-}
-
 func scored(r row) bool         { return r.Weak == "" && r.Latency == "" && !r.fitted }
 func fresh(r row) bool          { return r.fresh }
 func earlier(r row) bool        { return !r.fresh }
@@ -102,15 +99,15 @@ func findMedian(sorted []float64) float64 {
 
 func share(kind, good func(row) bool) func([]row) string {
 	return func(rows []row) string {
-		rows = filter(rows, kind)
-		hits := len(filter(rows, good))
+		rows = sliceutil.Filter(rows, kind)
+		hits := len(sliceutil.Filter(rows, good))
 		return fmt.Sprintf("%d of %d (%d %%)", hits, len(rows), 100*hits/len(rows))
 	}
 }
 
 func median(model string) func([]row) string {
 	return func(rows []row) string {
-		errors := sortedErrors(filter(rows, func(r row) bool { return r.model == model }))
+		errors := sortedErrors(sliceutil.Filter(rows, func(r row) bool { return r.model == model }))
 		return fmt.Sprintf("%.2f of %d", findMedian(errors), len(errors))
 	}
 }
@@ -118,7 +115,7 @@ func median(model string) func([]row) string {
 func scores(head string, columns ...[]row) string {
 	line := func(title string, cell func([]row) string) string {
 		for _, rows := range columns {
-			title += " | " + cell(filter(rows, scored))
+			title += " | " + cell(sliceutil.Filter(rows, scored))
 		}
 		return "| " + title + " |\n"
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/testutil/fidelity"
 	"github.com/mqsim/mqsim/internal/testutil/repo"
 )
@@ -56,7 +57,7 @@ func TestPage(t *testing.T) {
 		{repo.Path("docs/comparison.zh-CN.md"), "real prices", listPrices(trials, "| 部署 | 单次发送（毫秒）：实测 | 模拟 | 流量：实测 | 模拟 | 最大吞吐量：两次启动的实测 | 模拟 |")},
 		{"README.md", "trials", listTrials(trials)},
 		{repo.Path("docs/fidelity.md"), "throughput", scores("score", rows)},
-		{"README.md", "scores", scores("earlier sources | fresh sources", filter(rows, earlier), filter(rows, fresh))},
+		{"README.md", "scores", scores("earlier sources | fresh sources", sliceutil.Filter(rows, earlier), sliceutil.Filter(rows, fresh))},
 		{"README.md", "rates", group("Fresh sources", true, sources, rows) + group("Earlier sources", false, sources, rows)},
 	} {
 		if *measure {
@@ -75,13 +76,13 @@ func TestPage(t *testing.T) {
 
 // TestREADMEsQuoteTheScores finds each score of the loads that were held out.
 func TestREADMEsQuoteTheScores(t *testing.T) {
-	trials := filter(readTrials(t), heldOut)
+	trials := sliceutil.Filter(readTrials(t), heldOut)
 	for _, b := range []bound{oneSend, linkRate, topRate} {
-		all := filter(trials, b.applies)
+		all := sliceutil.Filter(trials, b.applies)
 		for page, format := range map[string]string{"README.md": "%d of %d", "README.zh-CN.md": "%[2]d 项中有 %[1]d 项"} {
 			text, err := os.ReadFile(repo.Path(page))
 			require.NoError(t, err)
-			require.Contains(t, string(text), fmt.Sprintf(format, len(filter(all, b.holds)), len(all)), page)
+			require.Contains(t, string(text), fmt.Sprintf(format, len(sliceutil.Filter(all, b.holds)), len(all)), page)
 		}
 	}
 }

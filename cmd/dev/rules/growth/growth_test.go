@@ -39,7 +39,7 @@ func counted() string {
 	}
 	return module + strings.Join([]string{
 		"cmd/dev/rules/growth/run", "runner/...", "internal/explain/...", "internal/advice/...", "internal/checker/ledger",
-		"models/workload/lookup", "internal/checker", "report",
+		"models/workload", "internal/base/interval", "internal/base/sliceutil", "internal/checker", "report",
 	}, ","+module)
 }
 

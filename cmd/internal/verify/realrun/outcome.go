@@ -74,14 +74,14 @@ func (r *run) readable(text string) string {
 
 func (r *run) noteBoot(host string, began sim.Time) {
 	again := slices.ContainsFunc(r.out.Boots, func(b Boot) bool { return b.Host == host })
-	r.out.Boots = append(r.out.Boots, Boot{Host: host, Took: seconds(r.world.Now() - began), Restart: again})
+	r.out.Boots = append(r.out.Boots, Boot{Host: host, Took: result.Seconds(r.world.Now() - began), Restart: again})
 }
 
 func (r *run) noteError(host, text string) {
 	if r.origin == 0 {
 		return
 	}
-	text, now := r.readable(text), seconds(r.world.Now()-r.origin)
+	text, now := r.readable(text), result.Seconds(r.world.Now()-r.origin)
 	i := slices.IndexFunc(r.out.Errors, func(e Error) bool { return e.Host == host && e.Text == text })
 	if i < 0 {
 		i, r.out.Errors = len(r.out.Errors), append(r.out.Errors, Error{Host: host, Text: text, First: now})
@@ -140,10 +140,10 @@ func (r *run) window(w *faults.Window) checker.FaultWindow {
 
 func (r *run) operation(w *faults.Window) Operation {
 	op := Operation{Name: w.Name, Took: result.Never, Operation: result.Operation{
-		Do: w.Action, Hosts: append([]string{}, w.Hosts...), At: seconds(w.From - r.origin), OK: w.OK, Answer: w.Text, AnswerZH: w.TextZH,
+		Do: w.Action, Hosts: append([]string{}, w.Hosts...), At: result.Seconds(w.From - r.origin), OK: w.OK, Answer: w.Text, AnswerZH: w.TextZH,
 	}}
 	if w.Answered {
-		op.Took = seconds(w.To - w.From)
+		op.Took = result.Seconds(w.To - w.From)
 	}
 	return op
 }

@@ -5,7 +5,6 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/verify/sandbox"
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/faults/faultkind"
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -43,6 +42,6 @@ func (r *run) losesUnflushed(h *sim.Host) bool {
 // wiped reports whether a host has lost its disk.
 func (r *run) wiped(host string) bool {
 	return slices.ContainsFunc(r.injector.Windows, func(w *faults.Window) bool {
-		return faultkind.Of(w.Action).WipesDisk && slices.Contains(w.Hosts, host)
+		return faults.KindOf(w.Action).WipesDisk && slices.Contains(w.Hosts, host)
 	})
 }

@@ -29,7 +29,7 @@ func (s Strain) Overload() (reasons []i18n.Text) {
 	if s.Busy > result.Int(maxBusy) {
 		reasons = append(reasons, i18n.Textf("the machine was overloaded: its cores were %s %% busy during the load (limit: %d %%)", s.Busy.Fixed(0), maxBusy))
 	}
-	if s.Late > seconds(maxLate) {
+	if s.Late > result.Seconds(maxLate) {
 		reasons = append(reasons, i18n.Textf("the machine was overloaded: the schedule was up to %s s late", s.Late.Fixed(1)))
 	}
 	return reasons
@@ -66,12 +66,10 @@ func (m *meter) Strain() Strain {
 	_, err := fmt.Sscanf(string(stat), "cpu %d %d %d %d %d %d %d %d", &user, &nice, &system, &idle, &iowait, &irq, &softirq, &steal)
 	busy := user + nice + system + irq + softirq + steal
 	now := meter{busy: busy, total: busy + idle + iowait}
-	s := Strain{Busy: result.Int(100), Late: seconds(m.late)}
+	s := Strain{Busy: result.Int(100), Late: result.Seconds(m.late)}
 	if err == nil && now.total > m.total {
 		s.Busy = result.Percent(now.busy-m.busy, now.total-m.total)
 	}
 	*m = now
 	return s
 }
-
-func seconds(t sim.Time) result.Number { return result.Seconds(int64(t)) }

@@ -1,6 +1,4 @@
-// Package lookup finds the clients, partitions and messages of a history without a search. Code that runs once for each
-// incident, client or topic asks an [Index], so that its cost does not grow with the square of their number.
-package lookup
+package workload
 
 import (
 	"iter"
@@ -8,14 +6,16 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/sim"
 )
 
-// Index belongs to one history. Its lists are in ascending order, and callers must not change them. What concerns
+// Index finds the clients, partitions and messages of a history without a search. Code that runs once for each incident,
+// client or topic asks it, so that its cost does not grow with the square of their number.
+//
+// It belongs to one history. Its lists are in ascending order, and callers must not change them. What concerns
 // messages is indexed when it is first asked for, so the history must be complete by then.
 type Index struct {
-	h                            *workload.History
+	h                            *History
 	producers, consumers, groups map[string][]int // by name
 	parts                        map[string][]uint32
 	partsOf                      [][]uint32 // by stream
@@ -27,8 +27,8 @@ type Index struct {
 	firstParts map[int][]uint32
 }
 
-// New indexes the clients and partitions of a history.
-func New(h *workload.History) *Index {
+// NewIndex indexes the clients and partitions of a history.
+func NewIndex(h *History) *Index {
 	x := &Index{
 		h: h, producers: map[string][]int{}, consumers: map[string][]int{}, groups: map[string][]int{}, parts: map[string][]uint32{},
 		partsOf: make([][]uint32, len(h.Streams)), writers: make([][]int, len(h.Streams)), members: make([][]int, len(h.Groups)),
@@ -113,7 +113,7 @@ func (x *Index) FirstParts(producer int) []uint32 {
 		for i := range sends {
 			used[sends[i].FirstPart()] = true
 		}
-		delete(used, workload.NoPart)
+		delete(used, NoPart)
 		x.firstParts[producer] = slices.Sorted(maps.Keys(used)) //mqsim:unordered they are sorted
 	}
 	return x.firstParts[producer]
@@ -166,13 +166,4 @@ func (x *Index) Acked(producers []int) []sim.MsgID {
 		ids = append(ids, x.h.Acked[i])
 	}
 	return ids
-}
-
-// Set returns the elements of a list as a set.
-func Set[T comparable](list []T) map[T]bool {
-	set := make(map[T]bool, len(list))
-	for _, x := range list {
-		set[x] = true
-	}
-	return set
 }

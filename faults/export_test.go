@@ -1,4 +1,4 @@
-package faultkind
+package faults
 
 // Kinds is the table, for tests that import scenarios, which imports this package.
 var Kinds = kinds

@@ -1,8 +1,7 @@
-// Package faultkind declares what each action of a fault does to the world. Code that treats several actions alike asks
-// for the property that they share, and keeps no list of their names.
-package faultkind
+package faults
 
-// Kind has the properties of an action.
+// Kind declares what an action does to the world. Code that treats several actions alike asks for the property that they
+// share, and keeps no list of their names.
 type Kind struct {
 	// EndsProcess means that its target does not run at all until the fault ends, and then boots.
 	EndsProcess bool
@@ -49,6 +48,6 @@ var kinds = map[string]Kind{
 	"client-crash": {EndsProcess: true, Crashes: true},
 }
 
-// Of returns the properties of an action. Any other word has none. The operation stop shares its name with an action, so
+// KindOf returns the properties of an action. Any other word has none. The operation stop shares its name with an action, so
 // a caller that may hold an operation checks that first.
-func Of(action string) Kind { return kinds[action] }
+func KindOf(action string) Kind { return kinds[action] }

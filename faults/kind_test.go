@@ -1,4 +1,4 @@
-package faultkind_test
+package faults_test
 
 import (
 	"fmt"
@@ -10,7 +10,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/faults/faultkind"
 	"github.com/mqsim/mqsim/internal/testutil/toy"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/workload"
@@ -19,29 +18,29 @@ import (
 )
 
 func TestEveryActionHasARow(t *testing.T) {
-	require.ElementsMatch(t, scenarios.ActionNames(), slices.Collect(maps.Keys(faultkind.Kinds)))
+	require.ElementsMatch(t, scenarios.ActionNames(), slices.Collect(maps.Keys(faults.Kinds)))
 }
 
-// keys are those that an action needs for an effect.
-var keys = map[string]string{
+// neededKeys are those that an action needs for an effect.
+var neededKeys = map[string]string{
 	"delay": "latency: 1s", "loss": "percent: 5", "bandwidth": "rate: 1kB", "disk-full": "free: 0B", "memory": "used: 50%",
 	"clock-jump": "by: 1h", "clock-drift": "ppm: 1000",
 }
 
-// load reads a fault as a scenario has it.
-func load(t *testing.T, action, selector string) faults.Spec {
+// loadFault reads a fault as a scenario has it.
+func loadFault(t *testing.T, action, selector string) faults.Spec {
 	sc, problems := scenarios.Load("fault.yaml", fmt.Appendf(nil, `
 name: fault
 duration: 10s
 streams: [{name: t0, producers: [{rate: 5}], consumers: [{count: 1}]}]
 systems: {kafka: {version: "4.1"}}
-faults: [{at: 1s, action: %s, selector: %q, %s}]`, action, selector, keys[action]))
+faults: [{at: 1s, action: %s, selector: %q, %s}]`, action, selector, neededKeys[action]))
 	require.Empty(t, problems)
 	return sc.Faults[0]
 }
 
-// inject runs a toy cluster with a producer until a second after the start of a fault.
-func inject(f faults.Spec) (*sim.World, *faults.Window) {
+// injectIntoToy runs a toy cluster with a producer until a second after the start of a fault.
+func injectIntoToy(f faults.Spec) (*sim.World, *faults.Window) {
 	streams := []models.Stream{{Name: "t0", Partitions: 1, MessageSize: 100,
 		Producers: []models.ProducerGroup{{Count: 1, Rate: []models.RateStep{{Milli: 10_000}}, MaxInFlight: 100}}}}
 	w, sys := sim.NewWorld(1, sim.NetSpec{Latency: sim.Millisecond}), &models.System{Name: "toy"}
@@ -64,22 +63,22 @@ func TestAimsAtClients(t *testing.T) {
 		"consumer-0": true, "producers": true, "producer-0+consumers": true,
 		"primary": false, "all": false, "consumer-0+broker-1": false, "not(consumer-0)": false,
 	} {
-		f := load(t, "kill", selector)
-		require.Equal(t, want, faultkind.AimsAtClients(&f), selector)
+		f := loadFault(t, "kill", selector)
+		require.Equal(t, want, f.AimsAtClients(), selector)
 	}
 }
 
 func TestActionsDoWhatTheyDeclare(t *testing.T) {
-	for action, declared := range faultkind.Kinds {
+	for action, declared := range faults.Kinds {
 		t.Run(action, func(t *testing.T) {
 			selector := "primary"
 			if action == "client-crash" {
 				selector = "producer-0"
 			}
 
-			f := load(t, action, selector)
+			f := loadFault(t, action, selector)
 			f.Duration = 5 * sim.Second
-			w, window := inject(f)
+			w, window := injectIntoToy(f)
 			require.True(t, window.TookHold, window.Text)
 
 			host := w.HostNamed(window.Hosts[0])

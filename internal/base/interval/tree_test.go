@@ -1,4 +1,4 @@
-package lookup
+package interval
 
 import (
 	"testing"
@@ -7,7 +7,7 @@ import (
 	"pgregory.net/rapid"
 )
 
-func TestPeriodsFindWhatASearchFinds(t *testing.T) {
+func TestTreeFindsWhatASearchFinds(t *testing.T) {
 	type item struct {
 		ID       int
 		From, To int64
@@ -25,7 +25,7 @@ func TestPeriodsFindWhatASearchFinds(t *testing.T) {
 				want = append(want, items[i])
 			}
 		}
-		periods := NewPeriods(items, func(i item) (int64, int64) { return i.From, i.To })
-		require.Equal(t, want, periods.Touching(from, to))
+		tree := NewTree(items, func(i item) (int64, int64) { return i.From, i.To })
+		require.Equal(t, want, tree.Touching(from, to))
 	})
 }

@@ -1,13 +1,13 @@
-package lookup
+// Package interval finds the items of a list by their time, such as faults or incidents, without a search of the whole list.
+package interval
 
 import (
 	"cmp"
 	"slices"
 )
 
-// Periods finds the items of a list by their time, such as faults or incidents. It is an interval tree in a sorted slice:
-// the middle of each range is the root of that range.
-type Periods[T any, Time ~int64] struct {
+// Tree is an interval tree in a sorted slice: the middle of each range is the root of that range.
+type Tree[T any, Time ~int64] struct {
 	items []T
 	nodes []period[Time]
 }
@@ -18,8 +18,8 @@ type period[Time ~int64] struct {
 	latest   Time // the last end in the subtree
 }
 
-// NewPeriods indexes a list in any order. The times of its items must not change afterwards.
-func NewPeriods[T any, Time ~int64](items []T, times func(T) (from, to Time)) *Periods[T, Time] {
+// NewTree indexes a list in any order. The times of its items must not change afterwards.
+func NewTree[T any, Time ~int64](items []T, times func(T) (from, to Time)) *Tree[T, Time] {
 	nodes := make([]period[Time], len(items))
 	for i := range items {
 		from, to := times(items[i])
@@ -29,7 +29,7 @@ func NewPeriods[T any, Time ~int64](items []T, times func(T) (from, to Time)) *P
 	if len(nodes) > 0 {
 		noteLatest(nodes)
 	}
-	return &Periods[T, Time]{items: items, nodes: nodes}
+	return &Tree[T, Time]{items: items, nodes: nodes}
 }
 
 // noteLatest completes a tree that is not empty, and returns its last end.
@@ -45,7 +45,7 @@ func noteLatest[Time ~int64](tree []period[Time]) Time {
 }
 
 // Touching returns the items that begin no later than to and end no earlier than from, in the order of the list.
-func (p *Periods[T, Time]) Touching(from, to Time) []T {
+func (p *Tree[T, Time]) Touching(from, to Time) []T {
 	found := appendTouching(nil, p.nodes, from, to)
 	slices.Sort(found)
 	items := make([]T, len(found))
