@@ -7,8 +7,6 @@
 // This package joins them. It turns a resolved configuration into hosts and programs, brings a cluster
 // to the state that every run begins with, and answers questions about it from outside: where is the
 // master now, what would be served, what do the disks hold, what was promised.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package rabbitmq
 
 import (

@@ -1,6 +1,4 @@
 // Package page is the page of mqsim play: HTML, styles and standard modules, and the same as one text without a server.
-//
-// It is written for mqsim's own commands. Its exported names stay in later releases; see docs/upgrading.md.
 package page
 
 import (

@@ -8,8 +8,6 @@
 //	usage.go   the requests and timeouts of clients, at which faults are aimed
 //	presence.go which work of the clients a fault has interrupted
 //	account.go  what clients sent, were told and were given, for the judge
-//
-// It is written for mqsim's own commands. Its exported names stay in later releases; see docs/upgrading.md.
 package gateway
 
 import (

@@ -3,8 +3,6 @@
 // A request names a scenario and lists what was done to it. The answer is the changed scenario as YAML and the results of exactly
 // that text, so that a copy of it gives the same results to `mqsim run`. The server (server.go) and WebAssembly (wasm) speak the
 // same JSON.
-//
-// It is written for mqsim's own commands. Its exported names stay in later releases; see docs/upgrading.md.
 package play
 
 import (

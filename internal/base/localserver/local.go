@@ -1,6 +1,4 @@
 // Package localserver serves a page to this machine alone: its address holds a token, without which nothing is answered.
-//
-// It is written for mqsim's own commands. Its exported names stay in later releases; see docs/upgrading.md.
 package localserver
 
 import (

@@ -3,8 +3,6 @@
 // In an instrumented replay (a watched run), every event records the one that scheduled it, and programs report their state
 // changes and the timers that they waited for. So a critical path leads from the first success after an outage back to the
 // fault, and each stretch of it is a phase of the outage: see walk.
-//
-// It is written for mqsim's own commands. Its exported names stay in later releases; see docs/upgrading.md.
 package criticalpath
 
 import (

@@ -1,6 +1,4 @@
 // Package rpc has what the servers of several models do alike when they ask each other.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package rpc
 
 import (

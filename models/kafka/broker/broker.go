@@ -9,8 +9,6 @@
 //
 // A start that finds the broker's old session still alive fails and ends the process; Config.Respawn
 // is the supervisor that starts it again.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package broker
 
 import (

@@ -11,8 +11,6 @@
 // Time-outs cost no timer per message or request: a client keeps one armed alarm, the earliest deadline
 // of all its concerns; a deadline that moved later costs one early firing. Rules name the Java class
 // that they follow.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package client
 
 import (

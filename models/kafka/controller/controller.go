@@ -6,8 +6,6 @@
 // Every broker has a [Controller]; at most one is active in ZooKeeper's eyes. It is a state machine:
 // events queue up and are handled one after another, each to its end including its answers from
 // ZooKeeper, as the controller's event thread does it.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package controller
 
 import (

@@ -10,8 +10,6 @@
 // GroupMetadataManager, and what lies in modern/consumer and assignor.
 //
 // Left out: quotas on the size of a group, and the epoch that a request for committed offsets may carry.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package group
 
 import (

@@ -18,6 +18,4 @@
 //	zk-leader-completeness  zookeeper.go      a new leader of an ensemble has all that was committed
 //
 // The same truth explains losses (losses.go) and says what role a broker has (roles.go).
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package invariants

@@ -42,6 +42,4 @@
 //
 // Rules cite Kafka 3.9 by class: DefaultRecordBatch, UnifiedLog, LocalLog, LogSegment, OffsetIndex,
 // TimeIndex, LogLoader, LogManager, ProducerStateManager, LeaderEpochFileCache, CheckpointFile.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package log

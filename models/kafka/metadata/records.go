@@ -2,8 +2,6 @@
 // Kafka's own (metadata/src/main/resources/common/metadata/*.json, MetadataRecordSerde.java), and the
 // [Image], the state of the cluster that they add up to (MetadataImage.java, with the rules of
 // PartitionRegistration.merge). Controllers and brokers replay the same records into the same image.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package metadata
 
 import "encoding/binary"

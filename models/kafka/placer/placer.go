@@ -1,6 +1,4 @@
 // Package placer assigns the replicas of new partitions to brokers, as Kafka's controllers do.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package placer
 
 import (

@@ -1,8 +1,6 @@
 // Package profile holds what Kafka's settings are called, what they default to and when that
 // changed: data that the loader reads without touching the engine. The sources are apache/kafka at
 // branch 3.9 unless a row says otherwise; `KIP-n` and `KAFKA-n` name the change.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package profile
 
 import (

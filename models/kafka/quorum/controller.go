@@ -14,8 +14,6 @@
 //	node.go         a member of the quorum in a process: log, image, connections
 //	link.go         its connections to the voters
 //	server.go       a controller on a machine of its own
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package quorum
 
 import (

@@ -20,6 +20,4 @@
 //	store.go      quorum-state
 //
 // Left out: dynamic voter sets (KIP-853), observers that become voters, compression.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package raft

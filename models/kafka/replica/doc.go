@@ -14,8 +14,6 @@
 // wants into the ISR. A fetch visits only these. What Kafka would note for the others at every fetch
 // ("caught up at t") is implied by the time of the session's last fetch and written down at the moment
 // when it begins to matter, which is the next append.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package replica
 
 import (

@@ -11,8 +11,6 @@
 //	state.go         the transitions and their records
 //
 // Left out: the expiry of transactional ids, and the verification of partitions by their leaders.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package txn
 
 import (

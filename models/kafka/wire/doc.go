@@ -12,8 +12,6 @@
 // 16-byte topic id; Size counts the id.
 //
 // A receiver owns the message that it receives; a sender must not touch it after Send.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package wire
 
 import (

@@ -109,6 +109,4 @@
 // c.SessionID() (Kafka's CheckedEphemeral reads it back to find out).
 //
 // Byte slices given to or received from this package are shared and must not be changed.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package zk

@@ -2,6 +2,4 @@
 // and what a channel has of the queues that it publishes to and consumes from. Server is what they share.
 //
 // A publish waits in the channel's window until every process that it was sent to has confirmed it or is gone: see confirm.go.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package channel

@@ -4,6 +4,4 @@
 //
 // A mirror becomes master in three steps: memberDown and recordDeath (death.go) have the master's death recorded 100 ms after
 // its 'DOWN', tables.Apply picks the oldest mirror, and that one promotes itself when it sees the record (promote.go).
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package classic

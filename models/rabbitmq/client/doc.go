@@ -8,8 +8,6 @@
 // on it. No timer is armed per message: a session keeps one for its heartbeats and one for its next
 // step. Rules name where they come from: the specification of AMQP 0-9-1, the manual of RabbitMQ, or
 // the library.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package client
 
 import (

@@ -1,6 +1,4 @@
 // Package deadletter publishes what leaves a queue without a consumer (rabbit_dead_letter.erl).
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package deadletter
 
 import (

@@ -3,6 +3,4 @@
 //
 // A part of RabbitMQ is an Actor behind a Process. What it sends with VM.Cast arrives in order or not at all; the end of another
 // process or node reaches it as a wire.Down message or through NodeWatcher.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package erlang

@@ -2,6 +2,4 @@
 // members of its group compute, each for itself, from the commands in their common log. The machine knows
 // no disk, no network and no clock. It answers a command with effects, which only the leader's process
 // carries out: deliveries to channels, answers to them.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package fifo

@@ -5,6 +5,4 @@
 //	confirm-without-replica  confirms.go    a message that is confirmed is with every process that it was sent to and that lives
 //	gm-gap                   broadcasts.go  a mirror gets all that its master broadcasts
 //	redelivered-flag         deliveries.go  what comes to consumers again says so
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package invariants

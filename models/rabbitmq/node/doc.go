@@ -6,8 +6,6 @@
 // The VM, the tables, queues of each type and channels are packages of their own, each with an environment that envs.go provides. Here
 // are what boots and stops them, the node monitor with its handling of partitions, alarms and an operator's commands. The file of each
 // part names the source files of rabbitmq-server whose rules it follows.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package node
 
 import (

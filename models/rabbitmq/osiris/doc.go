@@ -4,6 +4,4 @@
 // A stream is an append-only log of chunks, kept by every member in the same bytes. A chunk is confirmed when a
 // majority has written it; nobody syncs a file, so a power loss of a majority can take what was confirmed
 // (streams.md, data safety).
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package osiris

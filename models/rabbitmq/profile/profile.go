@@ -2,8 +2,6 @@
 // changed: data that the loader reads without touching the engine. The sources are
 // rabbitmq/rabbitmq-server at v3.12.14 and its manual (rabbitmq-website, versioned_docs/version-3.13)
 // unless a row says otherwise; `#n` and `PR n` are issues and pull requests of rabbitmq-server.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package profile
 
 import (

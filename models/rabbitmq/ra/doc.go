@@ -6,6 +6,4 @@
 // the write-ahead log (ra_log_wal.erl) and of segments (ra_log_segment.erl) are Ra's, byte for byte, with their checksums. The command
 // inside a frame, which Ra writes as an Erlang term, has an encoding of the model's own, with the message's body as it came. Ra keeps
 // terms and votes in a DETS table; here they are a log of small records with checksums.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package ra

@@ -60,6 +60,4 @@
 // rabbit_msg_file.erl, rabbit_variable_queue.erl (vq), rabbit_amqqueue_process.erl (qp),
 // rabbit_mirror_queue_slave.erl (mms), rabbit_classic_queue_index_v2.erl (qi2),
 // rabbit_classic_queue_store_v2.erl (qs2), file_handle_cache.erl (fhc), rabbit_recovery_terms.erl.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package store

@@ -4,6 +4,4 @@
 //
 // A Database brings the same changes to all nodes. Below it is Mnesia (mnesia.go), where the oldest running node orders them and
 // each side of a partition goes on alone, or Khepri (khepri.go), a Raft log that needs a majority.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package tables

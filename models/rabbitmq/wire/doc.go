@@ -13,8 +13,6 @@
 //
 // A receiver owns the message that it receives; a sender must not touch it after Send. Frequent messages
 // come from a Pool, one for each world: receivers may give them back.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package wire
 
 import "github.com/mqsim/mqsim/sim"

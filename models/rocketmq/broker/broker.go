@@ -18,8 +18,6 @@
 //	replicas.go switch.go   controller mode
 //
 // Rules cite rocketmq-all-4.9.8 by class of org.apache.rocketmq.broker unless they say otherwise.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package broker
 
 import (

@@ -10,8 +10,6 @@
 // its deadline and its connection is closed with it (closeSocketIfTimeout); an asynchronous one ends at
 // the first scan of the response table, once a second, that is a second after its deadline
 // (NettyRemotingAbstract.scanResponseTable). Rules name the Java class that they follow.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package client
 
 import (

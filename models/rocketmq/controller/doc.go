@@ -11,8 +11,6 @@
 //	event.go log.go   events and their log on the disk
 //
 // Rules cite rocketmq-all-5.3.3 by class of org.apache.rocketmq.controller.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package controller
 
 import (

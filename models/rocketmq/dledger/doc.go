@@ -6,8 +6,6 @@
 // a majority that loses power together loses acknowledged entries. A member whose leader is silent first
 // asks for votes in the old term, in which everybody has voted, and only then in the next one. A leader
 // steps down when no majority has answered its heartbeats for three intervals.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package dledger
 
 import (

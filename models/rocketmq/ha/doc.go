@@ -8,8 +8,6 @@
 //
 // In controller mode (SyncSet, Epochs) a slave first compares epochs with its master and cuts off what the two do not
 // share, and the master keeps the SyncStateSet.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package ha
 
 import (

@@ -1,8 +1,6 @@
 // Package inspect prints the files of a RocketMQ store directory: commit log, consume queues, index,
 // checkpoint, the tables in config, DLedger's entries with their index, the epochs of controller mode. It needs no world and works on a real broker's files, too. Where a
 // file contradicts itself or another one, it says so with the position.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package inspect
 
 import (

@@ -8,6 +8,4 @@
 //	rocketmq-offset-given-twice             queues.go       and none to two messages
 //
 // The same truth says which transactions were committed twice (transactions.go).
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package invariants

@@ -3,8 +3,6 @@
 //
 // Rules and figures follow namesrv/.../routeinfo/RouteInfoManager.java, BrokerHousekeepingService.java
 // and NamesrvController.java at rocketmq-all-4.9.8.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package namesrv
 
 import (

@@ -1,8 +1,6 @@
 // Package profile holds what RocketMQ's settings are called, what they default to and when that
 // changed: data that the loader reads without touching the engine. The sources are apache/rocketmq at
 // rocketmq-all-4.3.2, rocketmq-all-4.9.8, rocketmq-all-5.3.3 and rocketmq-all-5.5.1; `#n` is an issue or pull request there.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package profile
 
 import (

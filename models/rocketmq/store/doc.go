@@ -60,6 +60,4 @@
 // # Sources
 //
 // Rules cite RocketMQ 4.9.8 by class of org.apache.rocketmq.store unless another version is named.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package store

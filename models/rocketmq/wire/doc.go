@@ -12,8 +12,6 @@
 //
 // A receiver owns the message that it receives; a sender must not touch it after Send. The commands of
 // the hot path come from a Pool that all programs of a world share.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package wire
 
 import (

@@ -11,8 +11,6 @@
 //	account.go      what clients sent and received; history.go passes it to the checker
 //
 // Each client.id is a machine of the world. Record batches are stored as they were sent.
-//
-// It is written for mqsim's own commands. Its exported names stay in later releases; see docs/upgrading.md.
 package kafka
 
 import (

@@ -15,8 +15,6 @@
 //
 // The simulated nodes speak AMQP's methods themselves, so a client talks to its node: what it may not do, how an error reads and
 // when a heartbeat comes is decided there. A message is stored with the properties that its client has encoded.
-//
-// It is written for mqsim's own commands. Its exported names stay in later releases; see docs/upgrading.md.
 package rabbitmq
 
 import (

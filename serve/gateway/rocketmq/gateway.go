@@ -18,8 +18,6 @@
 //	account.go       the history of sends; deliveries.go has that of consumers
 //
 // Bodies and properties are stored as they were sent, so compression and what an application adds pass through.
-//
-// It is written for mqsim's own commands. Its exported names stay in later releases; see docs/upgrading.md.
 package rocketmq
 
 import (

@@ -4,8 +4,6 @@
 //
 // Sources: DLedgerEntry.java, DLedgerEntryCoder.java, DLedgerMmapFileStore.java, MmapFileList.java and
 // MemberState.java of io.openmessaging.storage.dledger.
-//
-// Internal to mqsim: its names may change in any release, see docs/upgrading.md.
 package entry
 
 import (
