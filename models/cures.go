@@ -26,10 +26,6 @@ type Cure struct {
 	Needs []string
 	// Removes is the ID of a cause that it removes, and before whose other mitigations it comes. It is tried without that cause too.
 	Removes string
-	// Timeout says that the first change lowers a timeout.
-	//
-	// Deprecated: name the timeout in Needs, as Config.ShorterTimeout does.
-	Timeout bool
 	// Together says that all changes are advised even if the run needs only the first; the note says why.
 	Together bool
 	// Drops says that it gives up the messages that a consumer always fails to process, so their loss is no objection.
@@ -93,16 +89,6 @@ func Mitigation(against []string, tradeOff i18n.Msg, set ...string) Cure {
 func (c Cure) Named(id string) Cure {
 	c.ID = id
 	return c
-}
-
-// ShorterTimeout returns a Cure whose first change lowers a timeout. It is tried only if clients waited for that timeout.
-//
-// Deprecated: use Config.ShorterTimeout, which also checks that the timeout is higher now.
-func ShorterTimeout(against []string, tradeOff i18n.Msg, set ...string) Cure {
-	c := Mitigation(against, tradeOff, set...)
-	setting, _, _ := strings.Cut(strings.Join(set, ""), "=")
-	c.Timeout = true
-	return c.Given(setting)
 }
 
 // Plus returns the Cure with the changes of further ones, each of which keeps its trade-off and its note. A further
@@ -370,8 +356,3 @@ func (cfg *Config) FitMessages(s Section, name string) Cure {
 
 // IndependentServers is the note of a mitigation that adds servers, which the faults of a scenario do not name.
 const IndependentServers i18n.Msg = "It helps only if the new servers do not share the fault."
-
-// NeedsConfirms is the note of a mitigation with which a full RabbitMQ queue rejects messages.
-//
-// Deprecated: make publisher confirms a part of the mitigation, so that it is tested with them.
-const NeedsConfirms i18n.Msg = "Producers need publisher confirms, or rejected messages are lost unnoticed."

@@ -277,14 +277,6 @@ type Skipper interface {
 	SkipsOnFailure() bool
 }
 
-// Periodic is a client with a deadline whose phase the seed decides when the load begins.
-//
-// Deprecated: use sim.Phased, which any program can implement.
-type Periodic interface {
-	// DrawPhase draws that phase.
-	DrawPhase()
-}
-
 // ProducerSpec describes one producer client.
 type ProducerSpec struct {
 	Name      string // producer-0

@@ -180,10 +180,7 @@ func (r *Resolved) unknown(s Section, name, value string, wanted bool) (hint str
 	return cmp.Or(Misspelt(name, names), Abbreviated(name, names)), text, false
 }
 
-// SectionWords lists sections as a scenario writes them: "broker: or topic:".
-func SectionWords(list []Section) string { return SectionsText(list).En }
-
-// SectionsText is SectionWords in both languages.
+// SectionsText lists sections as a scenario writes them: "broker: or topic:".
 func SectionsText(list []Section) i18n.Text {
 	var words []i18n.Text
 	for _, s := range list {

@@ -34,27 +34,6 @@ func (r Rule) Says(msg i18n.Msg) Rule {
 	return r
 }
 
-// Explainer is a Cluster that can say why its outages last.
-type Explainer interface {
-	// Waits lists every reason for which its programs wait.
-	Waits() []Wait
-	// Endings are rules behind the ways in which outages end in this configuration, by Rule.Metric (write_outage, read_outage) and
-	// Rule.Ended.
-	Endings() []Rule
-	// Lacks says what a partition, by PartitionName, or its readers in a group ("": its writers) wait for at this moment.
-	//
-	// Deprecated: results name blockers in the Reasons of their incidents.
-	Lacks(part, group string) Lack
-}
-
-// Lack is what service waits for that nobody gives it: "t0-0 waits for broker-1, the only one in its ISR". The zero value: nothing is
-// known to be missing.
-type Lack struct {
-	EN, ZH string
-	// Setting and Value are the one without which others could have gone on; "" if none decides it. Like that of a Wait.
-	Setting string
-}
-
 // Coordinated is a Cluster in which a partition of an internal topic decides whether a group can read.
 type Coordinated interface {
 	// OffsetsOf names that partition.

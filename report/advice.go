@@ -1,7 +1,6 @@
 package report
 
 import (
-	"io"
 	"maps"
 	"slices"
 	"strings"
@@ -358,39 +357,4 @@ func (t *table) whatIf() string {
 		}
 	}
 	return ""
-}
-
-// WriteAdvice prints only the mitigations, to follow a table that was printed before they were known.
-func WriteAdvice(w io.Writer, f *result.File, o Options) error {
-	t := newTable(w, f, o, o.columns())
-	most := 1
-	if o.Verbose {
-		most = 0
-	}
-	all := sections(t.f)
-	for _, t.s = range all {
-		command := t.whatIf()
-		if command == "" && !slices.ContainsFunc(t.s.systems, func(y *system) bool { return shownRun(y) != nil && shownRun(y).NoFix }) {
-			continue
-		}
-		t.line()
-		if len(all) > 1 {
-			t.line(t.st.paint(strong, t.s.Name))
-		}
-		for _, y := range t.s.systems {
-			if r := shownRun(y); r != nil && (len(r.Advice) > 0 || r.NoFix) {
-				t.line(t.st.paint(strong, y.name))
-				for _, text := range fixLines(r, o.Lang, most) {
-					for _, line := range Wrap(text, t.width-2) {
-						t.line("  ", line)
-					}
-				}
-			}
-		}
-		if command != "" {
-			t.line()
-			t.line(t.st.paint(faint, t.say(labelTry)), " ", command)
-		}
-	}
-	return t.Flush()
 }

@@ -60,10 +60,6 @@ type MatrixRow struct {
 type MatrixCell struct {
 	// Figures has the downtime of writes and that of reads, or else the one figure of its case. It is meant for programs.
 	Figures []string `json:"figures"`
-	// Marks is for programs too: ! for a loss, * for a cluster that did not recover, x for a failed expectation, and ? for an invalid run.
-	Marks string `json:"marks,omitempty"`
-	// Severity is empty, or else one of down, lasting and harmed.
-	Severity string `json:"severity,omitempty"`
 	// Range has the figures of all seeds, as the case's own report does.
 	Range  string   `json:"range,omitempty"`
 	Causes []string `json:"causes,omitempty"`
@@ -85,10 +81,6 @@ type MatrixTable struct {
 // MatrixEntry is what a table says of a cell.
 type MatrixEntry struct {
 	Text string `json:"text"`
-	// Detail is empty.
-	//
-	// Deprecated: Text has both figures of a partial outage.
-	Detail string `json:"detail,omitempty"`
 	// Tone chooses the colour. It is empty, or else one of short, long, stuck and lost.
 	Tone string `json:"tone,omitempty"`
 	// Value is the seconds, the messages, the rate or the traffic, and Seed is the seed that gave it.

@@ -7,7 +7,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file fills the Figures, Marks and Severity of a cell. No report shows them, but programs that import this package read them.
+// This file fills the Figures of a cell. No report shows them, but programs that import this package read them.
 
 func (t *table) encodeCell(c *MatrixCell, o *outcome) {
 	switch d := o.downtime; {
@@ -21,17 +21,6 @@ func (t *table) encodeCell(c *MatrixCell, o *outcome) {
 		c.Figures = []string{t.wordLoss(o).Text}
 	default:
 		c.Figures = []string{t.encodeDowntime(o, result.WriteSide, d.Writes), t.encodeDowntime(o, result.ReadSide, d.Reads)}
-		if d.IsStuck() || d.Longest.Open {
-			c.Severity = "lasting"
-		} else if d.Longest.Length >= briefOutage {
-			c.Severity = "down"
-		}
-	}
-
-	for i, applies := range []bool{o.findLoss() != nil, o.has(impact.Stuck), o.findFailure() != nil, o.hasInvalidRun()} {
-		if applies {
-			c.Marks, c.Severity = c.Marks+"!*x?"[i:i+1], "harmed"
-		}
 	}
 }
 

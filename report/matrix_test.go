@@ -253,9 +253,6 @@ func TestAMatrixTellsWhatAnySeedHas(t *testing.T) {
 	require.Equal(t, []string{"1"}, listEntries(m.Tables[1]), "only the case that loses gets a column of losses")
 	require.Equal(t, []string{"The cluster does not fully recover: rocketmq (c1)"}, m.Findings)
 	require.Contains(t, m.Troubles[0], "c2, ")
-	for k, mark := range []string{"!", "*", "?", "?"} {
-		require.Equal(t, mark, m.Rows[0].Cells[k].Marks)
-	}
 
 	require.Empty(t, Matrices(arrangeCases(withSeeds(draw{}, draw{}), invalid), "en")[0].Findings, "an invalid run may have lost messages")
 }

@@ -48,9 +48,6 @@ func (d *judged) picture() *result.Picture {
 	})
 }
 
-// FilmLength is how much of a served run a Film keeps.
-const FilmLength = playback.LiveWindow
-
 // Film records the last minute of a served run for its page. Recording does not change the trace hash.
 type Film struct {
 	x        *execution

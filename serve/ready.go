@@ -66,9 +66,6 @@ func ReadyOf(servers ...*Server) Ready {
 	return r
 }
 
-// WriteReady writes the ready file of one cluster.
-func (s *Server) WriteReady(path string) error { return s.Ready().Write(path) }
-
 // Write writes the ready file, which appears as a whole. Only its owner may read it: it holds the token.
 func (r Ready) Write(path string) error {
 	text, err := json.MarshalIndent(r, "", "  ")

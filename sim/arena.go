@@ -31,9 +31,6 @@ const (
 // Arena holds the shared bytes of a run. Extents are immutable once their Ref is shared, and live
 // until the run ends. The zero Arena is ready for use.
 type Arena struct {
-	// Deprecated: Source is not called. Chunks are made on the heap.
-	Source func() Chunk
-
 	chunks []*chunk
 	// The chunks that new extents go into: those without a generated body, those of Pack, and bodies on their own.
 	plain, packed, bodies *chunk

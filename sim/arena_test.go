@@ -147,19 +147,19 @@ func TestArenaMarks(t *testing.T) {
 }
 
 // A copy has the bytes and the marks, each at its place, and may be changed.
-func TestArenaCopy(t *testing.T) {
+func TestArenaClone(t *testing.T) {
 	a := NewArena()
 	r := a.Put([]byte("head, body one, body two"))
 	a.Mark(r.Slice(6, 14), 1)
 	a.Mark(r.Slice(16, 24), 2)
-	c, b := a.Copy(r.Slice(4, 24))
-	b[0] = '-'
-	if string(a.Bytes(c)) != "- body one, body two" || string(a.Bytes(r)) != "head, body one, body two" {
+	c := a.Clone(r)
+	a.Bytes(c)[4] = '-'
+	if string(a.Bytes(c)) != "head- body one, body two" || string(a.Bytes(r)) != "head, body one, body two" {
 		t.Errorf("%q of %q", a.Bytes(c), a.Bytes(r))
 	}
 	var ids []MsgID
-	a.Marked(c.Slice(0, 5), func(id MsgID) { ids = append(ids, id) })
-	a.Marked(c.Slice(15, 20), func(id MsgID) { ids = append(ids, id) })
+	a.Marked(c.Slice(0, 9), func(id MsgID) { ids = append(ids, id) })
+	a.Marked(c.Slice(19, 24), func(id MsgID) { ids = append(ids, id) })
 	if !slices.Equal(ids, []MsgID{1, 2}) {
 		t.Errorf("marks %v", ids)
 	}

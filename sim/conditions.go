@@ -155,8 +155,5 @@ func (h *Host) HalfOpenPeers(class PortClass) (peers HostSet) {
 	return peers
 }
 
-// Respawning says that the program has ended by itself, and that its supervisor is about to restart it.
-func (s *Service) Respawning() bool { return s.respawning }
-
 // Blocked reports whether a lane is in a call on a stalled disk.
 func (p *Proc) Blocked(lane int) bool { return lane < len(p.lanes) && p.lanes[lane].blocked }

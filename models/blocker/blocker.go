@@ -9,7 +9,6 @@ package blocker
 import (
 	"cmp"
 
-	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -85,13 +84,4 @@ func (c Cause) Defect(quirk string) Cause {
 		c.Quirk = quirk
 	}
 	return c
-}
-
-// Lack answers the deprecated Explainer.Lacks for a client on a host, whose state is unknown.
-func Lack(f Finder, host *sim.Host, partition, group string) models.Lack {
-	c := f.WriteBlocker(partition, Client{Host: host})
-	if group != "" {
-		c = f.ReadBlocker(partition, group, []Client{{Host: host}})
-	}
-	return models.Lack{EN: c.Message().En, ZH: c.Message().Zh, Setting: c.Setting}
 }

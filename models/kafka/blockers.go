@@ -558,10 +558,3 @@ func (c *Cluster) transactionCoordinator(id string) (*server, blocker.Cause) {
 	}
 	return coordinator, b
 }
-
-// Lacks returns the blocker of a partition's producers, or of a group that reads it.
-//
-// Deprecated: results name blockers in the Reasons of their incidents.
-func (c *Cluster) Lacks(part, reader string) models.Lack {
-	return blocker.Lack(c, c.operator.svc.Host, part, reader)
-}

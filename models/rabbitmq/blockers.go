@@ -464,13 +464,6 @@ func (q *located) blockedChannel(cl blocker.Client) blocker.Cause {
 	return blocker.Cause{}
 }
 
-// Lacks returns the blocker of a queue's publishers, or of its consumers.
-//
-// Deprecated: results name blockers in the Reasons of their incidents.
-func (c *Cluster) Lacks(part, reader string) models.Lack {
-	return blocker.Lack(c, c.servers[0], part, reader)
-}
-
 // vhostDown says whether classic queues have ended on a node that runs.
 func (c *Cluster) vhostDown() bool {
 	return slices.ContainsFunc(c.nodes, func(s *server) bool { return s.serving() != nil && s.serving().VhostDown() })

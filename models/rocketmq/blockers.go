@@ -491,10 +491,3 @@ func (c *Cluster) forgottenTopic(s *server, topic string) blocker.Cause {
 	}
 	return ruleTopicMissing.At(s.host, topic, s.host)
 }
-
-// Lacks returns the blocker of a queue's producers, or of a group that reads it.
-//
-// Deprecated: results name blockers in the Reasons of their incidents.
-func (c *Cluster) Lacks(part, reader string) models.Lack {
-	return blocker.Lack(c, c.operator.svc.Host, part, reader)
-}

@@ -131,14 +131,6 @@ func (l *Account) Route(id sim.MsgID, stream int) {
 	}
 }
 
-// Miss notes a message that a client could give to no server, and why, as far as later ones show that there was one.
-//
-// Deprecated: History finds the waits of producers from their interruptions.
-func (l *Account) Miss(k *Client, stream int, at sim.Time, reason string) {
-	m := l.session.Message(l.Begin(k, stream, -1, at, sim.Ref{}))
-	m.Sent, m.Done, m.Answer = at, at, models.Answer{Outcome: models.Rejected, Partition: -1, Offset: -1, Reason: reason}
-}
-
 // Acked says whether a message was acknowledged.
 func (l *Account) Acked(id sim.MsgID) bool {
 	return l.session.Message(id).Answer.Outcome == models.Acked
@@ -281,21 +273,6 @@ func (l *Account) Void(delivery int) { l.session.Deliveries[delivery].GivenBack 
 // Interrupt notes that a delivery's connection broke before the client settled it. The application may have processed
 // the message, so a redelivery is a duplicate; but without one the message does not count as delivered.
 func (l *Account) Interrupt(delivery int) { l.session.Deliveries[delivery].Unsettled = true }
-
-// Size is the mean size of the messages that were sent to a stream, 0 without any.
-//
-// Deprecated: History computes the sizes.
-func (l *Account) Size(stream int) uint32 {
-	bytes, count := int64(0), int64(0)
-	for _, p := range l.session.Producers {
-		for i := range p.Messages {
-			if m := &p.Messages[i]; m.Copy(stream) != nil {
-				bytes, count = bytes+int64(m.Size), count+1
-			}
-		}
-	}
-	return uint32(bytes / max(count, 1))
-}
 
 // Readers returns all readers, in the order in which they came.
 func (l *Account) Readers() []*Reader { return l.readers }

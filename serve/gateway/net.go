@@ -2,7 +2,6 @@ package gateway
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -125,11 +124,6 @@ func (n *Net) SpeakerOf(conn uint32) Speaker {
 
 // maxLines bounds the log: what it says can hang on what clients send.
 const maxLines = 1000
-
-// Say is Logf for a message that is not translated.
-//
-// Deprecated: use Logf.
-func (n *Net) Say(format string, args ...any) { n.Log(i18n.Raw(fmt.Sprintf(format, args...))) }
 
 // Logf formats a line for Log.
 func (n *Net) Logf(format i18n.Msg, args ...any) { n.Log(i18n.Textf(format, args...)) }
