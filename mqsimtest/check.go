@@ -23,8 +23,8 @@ func (x *execution) check(t *tb, o *outcome, server *serve.Server) {
 			t.Error("mqsim:", describe(o.report, h))
 		}
 	}
-	o.objections = server.Objections(o.report)
-	for _, problem := range server.Problems(o.report) {
+	o.objections = server.Problems(o.report)
+	for _, problem := range o.objections {
 		if problem.Kind == impact.Missed && !x.cfg.AllowLoss {
 			t.Error("mqsim:", problem.Text.En)
 		} else {

@@ -149,7 +149,8 @@ func (e *explorer) logObjections(o *outcome, command string) {
 		}
 	}
 	if len(e.toldOf) > told {
-		e.t.Logf("mqsim: the test passes, but is not all clear: %s. To run these faults again:\n    %s", i18n.List(o.objections).En, command)
+		problems := i18n.List(result.TextsOf(o.objections))
+		e.t.Logf("mqsim: the test passes, but is not all clear: %s. To run these faults again:\n    %s", problems.En, command)
 	}
 }
 

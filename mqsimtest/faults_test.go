@@ -40,7 +40,7 @@ func TestStopIsGracefulAndReplays(t *testing.T) {
 	require.ErrorContains(t, lastWords[1], "killed")
 	require.NoError(t, lastWords[2])
 	require.Contains(t, out, "slow is killed, because it did not shut down within 30s")
-	replay, err := serve.Play(regexp.MustCompile(`mqsim replay (\S+)`).FindStringSubmatch(out)[1], nil, mqsim.Engine(), func(string) {})
+	replay, err := serve.Play(regexp.MustCompile(`mqsim replay (\S+)`).FindStringSubmatch(out)[1], nil, nil, mqsim.Engine(), func(string) {})
 	require.NoError(t, err)
 	require.Equal(t, replay.Recorded, replay.Hash)
 }

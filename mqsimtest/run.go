@@ -113,7 +113,7 @@ type outcome struct {
 	described       string // what is simulated
 	log             bytes.Buffer
 	report          *result.Result
-	objections      []result.Text // those of report, without the losses of Config.AllowLossIn
+	objections      []result.Objection // those of report, without the losses of Config.AllowLossIn
 	recording       []byte
 	state           serve.State
 	generator       *chaos.Generator

@@ -256,7 +256,7 @@ func TestLossFailsTheTestAndIsRecorded(t *testing.T) {
 	out := failureOf(t, orders, test)
 	require.Contains(t, out, "1 acknowledged message was lost in orders-0 (acks=1)")
 	path := regexp.MustCompile(`mqsim replay (\S+)`).FindStringSubmatch(out)[1]
-	replay, err := serve.Play(filepath.Clean(path), nil, mqsim.Engine(), func(string) {})
+	replay, err := serve.Play(filepath.Clean(path), nil, nil, mqsim.Engine(), func(string) {})
 	require.NoError(t, err)
 	require.Equal(t, replay.Recorded, replay.Hash)
 	require.Equal(t, result.Int(1), replay.Report.Results[0].Metrics["lost"])

@@ -29,7 +29,7 @@ func WriteBiography(w io.Writer, b *result.Biography, format string, o Options) 
 			heading = i18n.Msg("EXPIRED OR DELETED: %s, %s")
 		}
 		p.line(st.paint(bad, l.say(heading, b.Cause, l.judged(b.Class, b.By))))
-		for _, line := range Wrap(l.either(b.Why, b.WhyZH), width-2) {
+		for _, line := range layout.Wrap(l.either(b.Why, b.WhyZH), width-2) {
 			p.line("  ", line)
 		}
 	}
@@ -82,7 +82,7 @@ func copyLines(p page, st style, l language, copies []result.Copy, width int, in
 func storyLines(p page, st style, steps []result.Step, width int, indent string) {
 	wide, host, what := 0, 0, 0
 	for _, s := range steps {
-		wide, host, what = max(wide, Columns(s.T.Fixed(6))), max(host, Columns(s.Host)), max(what, Columns(s.What))
+		wide, host, what = max(wide, layout.Columns(s.T.Fixed(6))), max(host, layout.Columns(s.Host)), max(what, layout.Columns(s.What))
 	}
 	for _, s := range steps {
 		colour := plain
@@ -93,7 +93,7 @@ func storyLines(p page, st style, steps []result.Step, width int, indent string)
 			colour = good
 		}
 		begin := len(indent) + wide + 2 + 2 + host + 2 + what + 2
-		for i, line := range Wrap(s.Detail, max(20, width-begin)) {
+		for i, line := range layout.Wrap(s.Detail, max(20, width-begin)) {
 			if i > 0 {
 				p.line(strings.Repeat(" ", begin), line)
 				continue

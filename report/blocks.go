@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/result"
 )
@@ -88,13 +89,13 @@ func (t *table) printBlocks(list []block) {
 
 		figures, labels := 0, 0
 		for _, l := range b.Lines {
-			figures, labels = max(figures, Columns(l.Figure)), max(labels, Columns(l.Label))
+			figures, labels = max(figures, layout.Columns(l.Figure)), max(labels, layout.Columns(l.Label))
 		}
 		for _, l := range b.Lines {
 			t.printLine("  "+padding(l.Figure, figures)+released(l.Figure)+"  "+l.Label+padding(l.Label, labels), l.Text)
 		}
 
-		width := max(Columns(t.say(labelPlan)), Columns(t.say(labelCost)))
+		width := max(layout.Columns(t.say(labelPlan)), layout.Columns(t.say(labelCost)))
 		for _, l := range b.Advice {
 			t.printLine("  "+l.Label+padding(l.Label, width), l.Text)
 		}
@@ -102,8 +103,10 @@ func (t *table) printBlocks(list []block) {
 }
 
 func (t *table) printLine(label, text string) {
-	t.paragraph(cell{label + "  ", faint}, cell{text: keepUnits(text)}, Columns(label)+2)
+	t.paragraph(cell{label + "  ", faint}, cell{text: keepUnits(text)}, layout.Columns(label)+2)
 }
 
 // padding returns the blanks that make a text as wide as a column.
-func padding(text string, width int) string { return strings.Repeat(" ", max(0, width-Columns(text))) }
+func padding(text string, width int) string {
+	return strings.Repeat(" ", max(0, width-layout.Columns(text)))
+}

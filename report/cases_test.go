@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"gopkg.in/yaml.v3"
 
+	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/internal/testutil/chinese"
 	"github.com/mqsim/mqsim/internal/testutil/claims"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
@@ -317,7 +318,7 @@ func checkLanguages(t *testing.T, f *result.File) {
 		both := append(render(t, "table", f, Options{Lang: lang}), render(t, "table", f, Options{Lang: lang, Timeline: true})...)
 		for line := range strings.SplitSeq(string(both), "\n") {
 			toCopy := strings.Contains(line, "mqsim run ") || labelledLink.MatchString(line)
-			assert.True(t, Columns(line) <= 80 || toCopy, line)
+			assert.True(t, layout.Columns(line) <= 80 || toCopy, line)
 		}
 	}
 }

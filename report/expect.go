@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 )
@@ -122,7 +123,7 @@ func (t *table) failures() {
 			break
 		}
 		first := "  " + t.st.cross + " "
-		t.paragraph(cell{first, bad}, cell{text: t.failureText(c)}, Columns(first))
+		t.paragraph(cell{first, bad}, cell{text: t.failureText(c)}, layout.Columns(first))
 	}
 }
 
@@ -234,11 +235,11 @@ func (t *table) failure(c *check) {
 		place = file + ":" + strconv.Itoa(c.Line)
 	}
 	first := "  " + t.st.cross + " "
-	indent := Columns(first)
-	lines := Wrap(text, t.width-indent)
+	indent := layout.Columns(first)
+	lines := layout.Wrap(text, t.width-indent)
 	last := len(lines) - 1
-	if room := t.width - indent - Columns(lines[last]) - 2; Columns(place) <= room {
-		lines[last] += strings.Repeat(" ", room+2-Columns(place)) + t.st.paint(faint, place)
+	if room := t.width - indent - layout.Columns(lines[last]) - 2; layout.Columns(place) <= room {
+		lines[last] += strings.Repeat(" ", room+2-layout.Columns(place)) + t.st.paint(faint, place)
 	} else if place != "" {
 		lines = append(lines, t.st.paint(faint, place))
 	}
@@ -294,5 +295,5 @@ func (t *table) heldText(c *check) string {
 
 func (t *table) heldLine(who string, checks []string) {
 	first := "  " + t.st.tick + " "
-	t.paragraph(cell{first, good}, cell{text: t.say(colon, unbroken(who), strings.Join(checks, ", "))}, Columns(first))
+	t.paragraph(cell{first, good}, cell{text: t.say(colon, unbroken(who), strings.Join(checks, ", "))}, layout.Columns(first))
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/internal/base/shell"
 )
 
@@ -47,13 +48,13 @@ func (t *table) printLesson() {
 		texts = append(texts, t.say("%s More: %s", strings.TrimSpace(lesson[:end[1]]), rest))
 	}
 	fits := func(text string) bool {
-		return len(Wrap(unbroken(label)+keepUnits(text), max(t.width, Options{}.columns())-indent)) <= maxLessonLines
+		return len(layout.Wrap(unbroken(label)+keepUnits(text), max(t.width, Options{}.columns())-indent)) <= maxLessonLines
 	}
 	text := rest
 	if i := slices.IndexFunc(texts, fits); i >= 0 {
 		text = texts[i]
 	}
-	wrapped := Wrap(unbroken(label)+keepUnits(text), t.width-indent)
+	wrapped := layout.Wrap(unbroken(label)+keepUnits(text), t.width-indent)
 	t.line(t.st.paint(faint, label), strings.TrimPrefix(wrapped[0], label))
 	for _, line := range wrapped[1:] {
 		t.line(strings.Repeat(" ", indent), line)
@@ -68,7 +69,7 @@ func (t *table) printSeeAlso() {
 	}
 
 	command, title := " mqsim run "+shell.Word(next.Name), "  # "+t.in(next.Title)
-	if Columns(t.say(labelSeeAlso)+command+title) > t.width {
+	if layout.Columns(t.say(labelSeeAlso)+command+title) > t.width {
 		title = ""
 	}
 	t.line(t.st.paint(faint, t.say(labelSeeAlso)), command, t.st.paint(faint, title))

@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/result"
@@ -111,7 +112,7 @@ func TestCasesArePrintedAsAMatrix(t *testing.T) {
 			narrow := string(render(t, "table", f, Options{Lang: lang, Width: 40}))
 			require.Greater(t, strings.Count(narrow, "\nclassic  "), 3)
 			for line := range strings.Lines(narrow) {
-				require.True(t, Columns(strings.TrimSuffix(line, "\n")) <= 40 || strings.Contains(line, "mqsim run"), line)
+				require.True(t, layout.Columns(strings.TrimSuffix(line, "\n")) <= 40 || strings.Contains(line, "mqsim run"), line)
 			}
 		}
 	})

@@ -38,11 +38,11 @@ func (t *table) arrangeTable(m *Matrix, index int, narrow bool) []measure {
 
 // breakLabel breaks a label at the blank or hyphen that makes it narrowest. Chinese has neither, and breaks in the middle.
 func breakLabel(label string) string {
-	best, least := label, Columns(label)
+	best, least := label, layout.Columns(label)
 	wide := least > len([]rune(label)) && !strings.Contains(label, " ")
 	for i := range label {
 		first, second := strings.TrimSpace(label[:i]), label[i:]
-		if width := max(Columns(first), Columns(second)); i > 0 && width <= least && (wide || label[i-1] == ' ' || label[i-1] == '-') {
+		if width := max(layout.Columns(first), layout.Columns(second)); i > 0 && width <= least && (wide || label[i-1] == ' ' || label[i-1] == '-') {
 			best, least = first+"\n"+second, width
 		}
 	}
@@ -109,14 +109,14 @@ func (t *table) printBesideRates(m *Matrix, i int) bool {
 	}
 	width := t.beside(right[:1]).Width()
 	rule := func(text string) string {
-		return unbroken(t.st.rule + strings.Repeat(" ", 1+width-Columns(text)) + text)
+		return unbroken(t.st.rule + strings.Repeat(" ", 1+width-layout.Columns(text)) + text)
 	}
 	right[0].Title = rule(first) + "\n" + rule(second)
 	right[0].cells = edited(right[0].cells, func(c *cell) { c.text = rule(c.text) })
 
-	both, padding := t.beside(slices.Concat(left, right)), t.beside(left).Width()+2-Columns(m.Legend[i])
+	both, padding := t.beside(slices.Concat(left, right)), t.beside(left).Width()+2-layout.Columns(m.Legend[i])
 	heading := m.Legend[i] + strings.Repeat(" ", max(0, padding)) + t.st.rule + " " + m.Legend[i+1]
-	if padding < 1 || max(both.Width(), Columns(heading)) > t.width {
+	if padding < 1 || max(both.Width(), layout.Columns(heading)) > t.width {
 		return false
 	}
 

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -53,7 +54,7 @@ func (t *table) performance() {
 	}
 	indent := 0
 	for _, y := range t.s.systems {
-		indent = max(indent, min(Columns(y.name), t.width/2)+2)
+		indent = max(indent, min(layout.Columns(y.name), t.width/2)+2)
 	}
 	cells := min(t.width-indent, maxCells)
 	full := fullRate(t.s, cells)
@@ -76,7 +77,7 @@ func (t *table) performance() {
 			flush()
 		}
 		below = append([]string{}, m...)
-		t.line(y.name, strings.Repeat(" ", max(1, indent-Columns(y.name))), c.draw(t.st, full))
+		t.line(y.name, strings.Repeat(" ", max(1, indent-layout.Columns(y.name))), c.draw(t.st, full))
 	}
 	flush()
 }

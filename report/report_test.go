@@ -10,6 +10,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
 )
@@ -111,7 +112,7 @@ func TestTableFits(t *testing.T) {
 			for _, width := range []int{80, 100, 116, 120, 150, 180} {
 				for _, line := range strings.Split(string(render(t, "table", f(), Options{Lang: lang, Width: width})), "\n") {
 					if !strings.Contains(line, "mqsim run ") {
-						require.LessOrEqual(t, Columns(line), width, "%q", line)
+						require.LessOrEqual(t, layout.Columns(line), width, "%q", line)
 					}
 				}
 			}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 )
@@ -58,7 +59,7 @@ func TestEveryHarmIsVisible(t *testing.T) {
 			require.Contains(t, text, plainNumber(result.Int(int64(771_000+i)), 0))
 		}
 		for line := range strings.Lines(text) {
-			require.True(t, Columns(strings.TrimSuffix(line, "\n")) <= 80 || strings.Contains(line, "mqsim run "), line)
+			require.True(t, layout.Columns(strings.TrimSuffix(line, "\n")) <= 80 || strings.Contains(line, "mqsim run "), line)
 		}
 	}
 }

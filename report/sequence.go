@@ -89,7 +89,7 @@ func (d *diagram) nameMessages(messages []result.SequenceMessage) {
 func (d *diagram) head() {
 	longest := 0
 	for _, h := range d.hosts {
-		longest = max(longest, Columns(h.Name))
+		longest = max(longest, layout.Columns(h.Name))
 	}
 	gap := min(24, max(4, (d.width-d.margin-longest)/max(1, len(d.hosts)-1)))
 	lines := make([]string, (longest+gap)/gap)
@@ -117,15 +117,15 @@ func (d *diagram) draw(time string, column int, text string, c paint) {
 		}
 	}
 	before := layout.Pad(string(background[:min(column, len(background))]), column, false)
-	after := string(background[min(column+Columns(text), len(background)):])
+	after := string(background[min(column+layout.Columns(text), len(background)):])
 	d.line(d.style.paint(faint, before), d.style.paint(c, text), d.style.paint(faint, after))
 }
 
 // note prints a text beside a lifeline, or further left if it would not fit.
 func (d *diagram) note(time string, column int, text string, c paint) {
-	column = max(d.margin+1, min(column+1, d.width-Columns(text)-2))
-	for _, line := range Wrap(text, max(20, d.width-column-2)) {
-		if column+Columns(line)+1 <= d.lifelines[len(d.lifelines)-1] {
+	column = max(d.margin+1, min(column+1, d.width-layout.Columns(text)-2))
+	for _, line := range layout.Wrap(text, max(20, d.width-column-2)) {
+		if column+layout.Columns(line)+1 <= d.lifelines[len(d.lifelines)-1] {
 			line += " "
 		}
 		d.draw(time, column, " "+line, c)
@@ -341,7 +341,7 @@ func WriteFollowed(w io.Writer, title string, s *result.Sequence, o Options) err
 	for i, m := range s.Messages {
 		messages = append(messages, unbroken(strings.TrimSpace(fmt.Sprintf("[%s] %s %s", result.MessageLetter(i+1), m.ID, m.Key))))
 	}
-	for _, line := range Wrap(l.join(comma, messages...), o.columns()) {
+	for _, line := range layout.Wrap(l.join(comma, messages...), o.columns()) {
 		p.line(line)
 	}
 	for _, h := range s.Hosts {

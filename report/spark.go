@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -122,12 +123,12 @@ func marks(st style, runs []*result.Result, cells int) []string {
 			when = " " + between(st, from, to)
 		}
 		mark := markText(st, name, when, b-a+1)
-		a = max(0, min(a, cells-Columns(mark)))
+		a = max(0, min(a, cells-layout.Columns(mark)))
 		for l := 0; ; l++ {
 			if l == len(lines) {
 				lines = append(lines, make([]string, cells))
 			}
-			if free(lines[l], a, Columns(mark)) {
+			if free(lines[l], a, layout.Columns(mark)) {
 				write(lines[l], a, mark)
 				return
 			}
@@ -174,10 +175,10 @@ func latest(a, b result.Number) result.Number {
 
 // markText is a span with the name and, with room for it, the time in it; or a point with the name behind it.
 func markText(st style, name, when string, cells int) string {
-	if Columns(name+when) <= cells-2 {
+	if layout.Columns(name+when) <= cells-2 {
 		name = released(name + when)
 	}
-	if inner := cells - 2 - Columns(name); inner >= 0 {
+	if inner := cells - 2 - layout.Columns(name); inner >= 0 {
 		return st.span[0] + name + strings.Repeat(st.span[1], inner) + st.span[2]
 	}
 	return "^" + name
@@ -201,7 +202,7 @@ func write(line []string, at int, mark string) {
 			line[at] = string(r)
 		}
 		at++
-		if Columns(string(r)) == 2 {
+		if layout.Columns(string(r)) == 2 {
 			if at < len(line) {
 				line[at] = taken
 			}

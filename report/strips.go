@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -53,7 +54,7 @@ func (t *table) drawStrips(rows []row, length int) []measure {
 	}
 
 	last := seconds(end) + glue + "s"
-	m := measure{column: column{Title: "0" + strings.Repeat(glue, max(1, length-1-Columns(last))) + last}, isDrawn: true}
+	m := measure{column: column{Title: "0" + strings.Repeat(glue, max(1, length-1-layout.Columns(last))) + last}, isDrawn: true}
 	full := fullRate(t.s, length)
 	for _, y := range rows {
 		r := shownRun(y.system)

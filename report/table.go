@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 )
@@ -131,9 +132,9 @@ func (t *table) headed(heading string, lines []string) {
 
 // titled prints a name in bold, followed by a text.
 func (t *table) titled(name, text string, indent int) {
-	lines := Wrap(t.join(colon, unbroken(name), text), t.width)
+	lines := layout.Wrap(t.join(colon, unbroken(name), text), t.width)
 	if len(lines) > 1 {
-		lines = Wrap(t.join(colon, unbroken(name), text), t.width-indent)
+		lines = layout.Wrap(t.join(colon, unbroken(name), text), t.width-indent)
 	}
 	for i, line := range lines {
 		if i == 0 {
@@ -153,7 +154,7 @@ func (t *table) items(lines []string) {
 
 // whole keeps s on one line if it fits on one behind an indent.
 func (t *table) whole(s string, indent int) string {
-	if Columns(s)+indent > t.width {
+	if layout.Columns(s)+indent > t.width {
 		return s
 	}
 	return unbroken(s)
@@ -164,8 +165,8 @@ func (t *table) paragraph(first cell, text cell, indent int) {
 	if text.text == "" {
 		return
 	}
-	for i, line := range Wrap(text.text, t.width-max(Columns(first.text), indent)) {
-		begin := strings.Repeat(" ", max(0, min(indent, t.width-Columns(line)))) // a long name that cannot break gets less indent
+	for i, line := range layout.Wrap(text.text, t.width-max(layout.Columns(first.text), indent)) {
+		begin := strings.Repeat(" ", max(0, min(indent, t.width-layout.Columns(line)))) // a long name that cannot break gets less indent
 		if i == 0 {
 			begin = t.st.paint(first.paint, first.text)
 		}
@@ -304,7 +305,7 @@ func (t *table) printAlarms() {
 	for _, a := range t.alarms() {
 		t.line()
 		label := t.st.alarm + " " + a.kind
-		for i, line := range Wrap(unbroken(label)+" "+a.text, t.width-3) {
+		for i, line := range layout.Wrap(unbroken(label)+" "+a.text, t.width-3) {
 			if i == 0 {
 				t.line(t.st.paint(loud, label), strings.TrimPrefix(line, label))
 			} else {
@@ -339,7 +340,7 @@ func (t *table) hints() {
 	line, used := "", 0
 	add := func(label i18n.Msg, command string) {
 		const gap = "   "
-		width := Columns(t.say(label) + " " + command)
+		width := layout.Columns(t.say(label) + " " + command)
 		if used > 0 && used+len(gap)+width > t.width {
 			t.line(line)
 			line, used = "", 0

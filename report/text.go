@@ -2,12 +2,6 @@ package report
 
 import "github.com/mqsim/mqsim/internal/base/layout"
 
-// Columns is the width of s on a terminal: CJK takes two columns, a combining mark none.
-func Columns(s string) int { return layout.Columns(s) }
-
-// Wrap breaks a text of other commands as reports are broken; nothing is ever cut off.
-func Wrap(s string, width int) []string { return layout.Wrap(s, width) }
-
 // glue is a blank, and bond a hyphen, at which no line breaks: between a number and its unit, within a name.
 const (
 	glue = layout.Glue

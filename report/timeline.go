@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -111,7 +112,7 @@ func (t *table) timelines() {
 	width, omitted := 0, 0
 	for _, a := range list {
 		for _, e := range a.events {
-			width = max(width, Columns(clock(e.at)))
+			width = max(width, layout.Columns(clock(e.at)))
 		}
 	}
 	indent := strings.Repeat(" ", width+4)
@@ -123,7 +124,7 @@ func (t *table) timelines() {
 		}
 		var previous string
 		once := func(e entry) entry { // a long cause is not printed twice in a row
-			if e.cause == previous && Columns(e.cause) > t.width {
+			if e.cause == previous && layout.Columns(e.cause) > t.width {
 				e.cause = t.say("the same as the previous one")
 			} else {
 				previous = e.cause
@@ -132,7 +133,7 @@ func (t *table) timelines() {
 		}
 		for _, e := range t.joinSimultaneous(a.events, t.width-len(indent)) {
 			at := clock(e.at)
-			t.entry(cell{"  " + strings.Repeat(" ", width-Columns(at)) + at + "  ", faint}, once(e), indent)
+			t.entry(cell{"  " + strings.Repeat(" ", width-layout.Columns(at)) + at + "  ", faint}, once(e), indent)
 		}
 		for _, e := range a.harms {
 			t.entry(cell{text: "  "}, once(e), "    ")
@@ -173,7 +174,7 @@ func (t *table) notesOn(e entry) (notes []string) {
 func (t *table) joinSimultaneous(events []entry, width int) (lines []entry) {
 	for _, e := range events {
 		if n := len(lines) - 1; n >= 0 && !e.isIncident() && e.cause == "" && lines[n].cause == "" && !lines[n].isIncident() && clock(lines[n].at) == clock(e.at) {
-			if both := t.join(semicolon, lines[n].text, e.text); Columns(both) <= width {
+			if both := t.join(semicolon, lines[n].text, e.text); layout.Columns(both) <= width {
 				lines[n].text = both
 				continue
 			}

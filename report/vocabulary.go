@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -122,7 +123,7 @@ func (l language) join(with i18n.Msg, parts ...string) (all string) {
 // oneLine joins the lines of a column's title. Chinese needs no space between them.
 func (l language) oneLine(title string) string {
 	first, rest, _ := strings.Cut(title, "\n")
-	if rest == "" || Columns(first) != len(first) {
+	if rest == "" || layout.Columns(first) != len(first) {
 		return first + rest
 	}
 	return first + " " + rest

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -31,7 +32,7 @@ func WriteWhatIf(w io.Writer, f *result.WhatIf, format string, o Options) error 
 		}
 		for _, said := range l.divergence(pair.FirstEvent) {
 			indent := "  "
-			for _, line := range Wrap(said, o.columns()-4) {
+			for _, line := range layout.Wrap(said, o.columns()-4) {
 				p.line(indent, line)
 				indent = "    "
 			}

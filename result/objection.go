@@ -13,3 +13,11 @@ type Objection struct {
 	// Text says all this in a clause.
 	Text Text `json:"text"`
 }
+
+// TextsOf returns the sentence of each objection.
+func TextsOf(objections []Objection) (texts []Text) {
+	for _, o := range objections {
+		texts = append(texts, o.Text)
+	}
+	return texts
+}

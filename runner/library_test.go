@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/gate"
+	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/testutil/exempt"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
@@ -187,7 +188,7 @@ func requireFitsTerminal(t *testing.T, text string) {
 	t.Helper()
 	for line := range strings.SplitSeq(text, "\n") {
 		if !strings.HasPrefix(line, "Reproduce: ") { // a command is not wrapped, so that it can be pasted
-			require.LessOrEqual(t, report.Columns(line), 80, "wider than a terminal: %s", line)
+			require.LessOrEqual(t, layout.Columns(line), 80, "wider than a terminal: %s", line)
 		}
 	}
 }

@@ -47,7 +47,7 @@ func kafkaSession(t *testing.T, rest func(*kafkaShop)) *result.Result {
 		rest(k)
 	})
 	require.NoError(t, record.Close())
-	replay, err := Play(record.Name(), nil, mqsim.Engine(), func(string) {})
+	replay, err := Play(record.Name(), nil, nil, mqsim.Engine(), func(string) {})
 	require.NoError(t, err)
 	require.Equal(t, r, replay.Report.Results[0])
 	return r

@@ -80,7 +80,7 @@ func TestALostPortIsNotedOnceAndMakesTheReportInvalid(t *testing.T) {
 	require.NoError(t, errors.Join(err, other.Close(), record.Close()))
 	require.Empty(t, notes)
 	require.Equal(t, result.Invalid, f.Results[0].Verdict)
-	replay, err := Play(record.Name(), nil, mqsim.Engine(), func(string) {})
+	replay, err := Play(record.Name(), nil, nil, mqsim.Engine(), func(string) {})
 	require.NoError(t, err)
 	require.Equal(t, f.Results[0].Invalid, replay.Report.Results[0].Invalid)
 }

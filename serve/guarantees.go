@@ -52,14 +52,6 @@ func Missing(r *result.Result) []result.Harm {
 // Missing is the function Missing for the report of this session, without the harms that Options.AllowLoss accepts.
 func (s *Server) Missing(r *result.Result) []result.Harm { return s.stage.notAllowed(Missing(r)) }
 
-// Objections returns the texts of Problems.
-func (s *Server) Objections(r *result.Result) (texts []result.Text) {
-	for _, o := range s.Problems(r) {
-		texts = append(texts, o.Text)
-	}
-	return texts
-}
-
 // Problems lists what keeps the report of this session from being all clear, unless Options.AllowLoss accepts it.
 // Besides what is Missing, that can be messages that were erased after consumption or that an interrupted subscriber
 // missed, and clients that never returned.

@@ -41,7 +41,7 @@ func recordLogins(t *testing.T, opt Options, clients func(s *Server)) string {
 	require.NoError(t, err)
 	assert.False(t, strings.Contains(string(recording), "hunter2"), "the recording has a password")
 
-	replay, err := Play(record.Name(), nil, mqsim.Engine(), func(string) {})
+	replay, err := Play(record.Name(), nil, nil, mqsim.Engine(), func(string) {})
 	require.NoError(t, err)
 	require.Empty(t, replay.Misfit)
 	require.Equal(t, replay.Recorded, replay.Hash)

@@ -202,13 +202,9 @@ type Replay struct {
 // Problems is Server.Problems for the report of a replay.
 func (r *Replay) Problems() []result.Objection { return r.stage.problems(r.Report.Results[0]) }
 
-// Play replays a recorded session without its clients. The entries of set override the recorded settings.
-func Play(path string, set []string, engine string, log func(string)) (*Replay, error) {
-	return PlayAllowingLoss(path, set, nil, engine, log)
-}
-
-// PlayAllowingLoss is Play with further names for the session's Options.AllowLoss.
-func PlayAllowingLoss(path string, set, allowLoss []string, engine string, log func(string)) (out *Replay, err error) {
+// Play replays a recorded session without its clients. The entries of set override the recorded settings, and those of allowLoss
+// are added to its Options.AllowLoss.
+func Play(path string, set, allowLoss []string, engine string, log func(string)) (out *Replay, err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			out, err = nil, fmt.Errorf("internal error while playing %s (please report it): %v\n%s", path, r, debug.Stack())

@@ -209,13 +209,13 @@ func TestASessionIsJudgedAndPlayedAgain(t *testing.T) {
 	require.Equal(t, "kill", report.Results[0].Faults[0].Action)
 
 	for range 2 {
-		again, err := Play(path, nil, mqsim.Engine(), func(string) {})
+		again, err := Play(path, nil, nil, mqsim.Engine(), func(string) {})
 		require.NoError(t, err)
 		require.Empty(t, again.Misfit)
 		require.Equal(t, again.Recorded, again.Hash)
 		require.Equal(t, report.Results[0], again.Report.Results[0])
 	}
-	another, err := Play(path, []string{"kafka.topic.min.insync.replicas=3"}, mqsim.Engine(), func(string) {})
+	another, err := Play(path, []string{"kafka.topic.min.insync.replicas=3"}, nil, mqsim.Engine(), func(string) {})
 	require.NoError(t, err)
 	require.NotEmpty(t, another.Misfit, "without a third replica nobody is told ok")
 
@@ -224,7 +224,7 @@ func TestASessionIsJudgedAndPlayedAgain(t *testing.T) {
 	for _, n := range []int{0, 5, len(recordingMagic), len(recordingMagic) + 9, len(whole) / 2, len(whole) - 1} {
 		broken := filepath.Join(t.TempDir(), "broken")
 		require.NoError(t, os.WriteFile(broken, whole[:n], 0o600))
-		out, err := Play(broken, nil, mqsim.Engine(), func(string) {})
+		out, err := Play(broken, nil, nil, mqsim.Engine(), func(string) {})
 		if n > len(whole)/3 {
 			require.NoError(t, err)
 			require.Empty(t, out.Recorded)

@@ -139,7 +139,7 @@ func TestTheReportSurvivesAFailedRecording(t *testing.T) {
 	r := virtual(t, Options{Brokers: 3, Record: f, Log: func(line string) { log = append(log, line) }}, func(s *Server, connect func() *client) {
 		c := connect()
 		c.write(4)
-		partial, err := Play(f.Name(), nil, mqsim.Engine(), func(string) {})
+		partial, err := Play(f.Name(), nil, nil, mqsim.Engine(), func(string) {})
 		require.NoError(t, err)
 		require.GreaterOrEqual(t, partial.Report.Results[0].Metrics["acked"], result.Int(3), "it is flushed while the session runs")
 
@@ -156,7 +156,7 @@ func TestTheReportSurvivesAFailedRecording(t *testing.T) {
 }
 
 func TestAnOldRecordingReplays(t *testing.T) {
-	p, err := Play("testdata/f673f9e8.mqsim", nil, mqsim.Engine(), func(string) {})
+	p, err := Play("testdata/f673f9e8.mqsim", nil, nil, mqsim.Engine(), func(string) {})
 	require.NoError(t, err)
 	require.Empty(t, p.Misfit)
 	require.Equal(t, "85c7fb65d665386a", p.Recorded)

@@ -88,7 +88,7 @@ func TestAWorkerHasItsOwnPortsAndFollowsItsFaults(t *testing.T) {
 	require.NoError(t, err)
 	require.Equal(t, []string{`"kill broker-1 at=1h" was still pending when the session ended`}, f.Results[0].Invalid)
 	require.NoError(t, record.Close())
-	replay, err := Play(record.Name(), nil, mqsim.Engine(), func(string) {})
+	replay, err := Play(record.Name(), nil, nil, mqsim.Engine(), func(string) {})
 	require.NoError(t, err)
 	require.Empty(t, replay.Misfit)
 	require.Equal(t, replay.Recorded, replay.Hash)

@@ -10,8 +10,8 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/internal/testutil/repo"
-	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -137,7 +137,7 @@ func breakInTwo(label string) []string {
 	}
 
 	for width := 1; ; width++ {
-		if lines := report.Wrap(label, width); len(lines) <= 2 && strings.Join(lines, " ") == label {
+		if lines := layout.Wrap(label, width); len(lines) <= 2 && strings.Join(lines, " ") == label {
 			return lines
 		}
 	}

@@ -7,9 +7,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/internal/study/course"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
-	"github.com/mqsim/mqsim/report"
 )
 
 func TestCourseContinuesAfterFinishedLessons(t *testing.T) {
@@ -84,7 +84,7 @@ func TestStopsFitATerminal(t *testing.T) {
 				for _, screen := range screens[:len(screens)-1] {
 					lines := strings.Split(screen, "\n")
 					for _, line := range lines {
-						require.LessOrEqual(t, report.Columns(line), columns, line)
+						require.LessOrEqual(t, layout.Columns(line), columns, line)
 					}
 					require.Regexp(t, stopOrVerdict, strings.Join(lines[max(0, len(lines)-rows):], "\n"))
 				}

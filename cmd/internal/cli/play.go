@@ -10,6 +10,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/play"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/localserver"
 	"github.com/mqsim/mqsim/internal/study/course"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
@@ -61,7 +62,7 @@ func (a *app) play(c *cobra.Command, args []string, port int, noOpen bool) error
 	if err != nil {
 		return err
 	}
-	l, err := play.Listen(port)
+	l, err := localserver.Listen(port)
 	if err != nil {
 		return usage("%w", err)
 	}
@@ -99,7 +100,7 @@ func (a *app) staticPage(c *cobra.Command, args []string, dir string) error {
 		return usage("--static needs a directory name")
 	}
 	a.orderly.Store(true)
-	err := play.BuildWithProgress(c.Context(), dir, func(text i18n.Text) { a.log("%s", text) })
+	err := play.Build(c.Context(), dir, func(text i18n.Text) { a.log("%s", text) })
 	if err != nil && c.Context().Err() == nil {
 		return usage("--static: %w", err)
 	}

@@ -44,7 +44,7 @@ func (a *app) replay(path string, o *replayOptions) error {
 	if err != nil {
 		return err
 	}
-	p, err := serve.PlayAllowingLoss(path, o.sets, o.allowLoss, mqsim.Engine(), func(string) {})
+	p, err := serve.Play(path, o.sets, o.allowLoss, mqsim.Engine(), func(string) {})
 	if err != nil {
 		return err
 	}

@@ -95,7 +95,7 @@ func (f *fixture) read(ctx context.Context, stop func(), requests chan<- string)
 func (a *app) checkClients(f *fixture, file *result.File, servers []*serve.Server) (failure error) {
 	for i, s := range servers {
 		r := file.Results[i]
-		warnings := s.Objections(r)
+		warnings := result.TextsOf(s.Problems(r))
 		unused := i18n.Textf("no client connected to the %s cluster; check that the application uses the fixture's addresses", s.Model())
 		switch {
 		case s.Connected():

@@ -245,7 +245,7 @@ func (r *chaosRun) decide(server *serve.Server, f *result.File, baseline chaos.B
 	if r.failure == nil && outcome(f) != nil {
 		r.failure = &exitError{codeFail, i18n.Errorf("the session's verdict is %s; repeat the run to see its report", report.Verdict)}
 	}
-	r.warnings = server.Objections(report)
+	r.warnings = result.TextsOf(server.Problems(report))
 	gaveUp, outlasted := baseline.Unfinished(report)
 	if r.observed.CrashedAny(server.Workers()...) {
 		gaveUp, outlasted = nil, append(gaveUp, outlasted...) // the consumer may not have had time to come back

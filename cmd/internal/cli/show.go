@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/mqsim/mqsim/cmd/internal/verify"
-	"github.com/mqsim/mqsim/report"
+	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/scenarios"
 )
 
@@ -30,7 +30,7 @@ func (a *app) show(arg string) error {
 		return err
 	}
 	fmt.Fprintf(a.out, "# %s: %s\n", s.Name, s.Title(a.lang.value))
-	for _, line := range report.Wrap(s.Lesson(a.lang.value), a.columns(96)) {
+	for _, line := range layout.Wrap(s.Lesson(a.lang.value), a.columns(96)) {
 		fmt.Fprintln(a.out, strings.TrimRight("# "+line, " "))
 	}
 	if len(s.Teaches) > 0 {
@@ -50,7 +50,7 @@ func (a *app) show(arg string) error {
 func (a *app) realRuns(s *scenarios.Scenario) string {
 	var b strings.Builder
 	for _, run := range verify.RecordsOf(s) {
-		summary := report.Wrap(run.Summary().In(a.lang.value), a.columns(96))
+		summary := layout.Wrap(run.Summary().In(a.lang.value), a.columns(96))
 		fmt.Fprintf(&b, "#\n# %s\n#   %s\n", strings.Join(summary, "\n# "), run.Command)
 	}
 	return b.String()

@@ -8,6 +8,7 @@ import (
 
 	"golang.org/x/term"
 
+	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/report"
 )
 
@@ -105,7 +106,7 @@ func (s streams) prose(indent, text string) {
 	for line := range strings.SplitSeq(strings.TrimRight(text, "\n"), "\n") {
 		lines := []string{line}
 		if s.outWidth > 0 && !strings.Contains(line, "  ") {
-			lines = report.Wrap(line, max(40, min(s.outWidth, 100)-len(indent)))
+			lines = layout.Wrap(line, max(40, min(s.outWidth, 100)-len(indent)))
 		}
 		for _, l := range lines {
 			fmt.Fprintln(s.out, strings.TrimRight(indent+l, " "))

@@ -38,10 +38,7 @@ type Server struct {
 // asking is a request that is being played.
 type asking struct{ cancel context.CancelFunc }
 
-// Listen opens a loopback port; 0 takes a free one. URL is where the page is.
-func Listen(port int) (net.Listener, error) { return localserver.Listen(port) }
-
-// NewServer makes a server for a listener of Listen.
+// NewServer makes a server for a listener of localserver.Listen.
 func NewServer(e *Engine, l net.Listener) *Server {
 	s := &Server{Learner: new(learnstate.Store), engine: e, slots: make(chan struct{}, maxTogether), pages: map[string]*asking{}}
 	go libraryPlayables() // the first picture waits for the catalogue, so read it while the browser starts

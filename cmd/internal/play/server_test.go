@@ -17,7 +17,7 @@ import (
 
 // serve starts a server on a free port until the test ends.
 func serve(t *testing.T) *Server {
-	l, err := Listen(0)
+	l, err := localserver.Listen(0)
 	require.NoError(t, err)
 	s := NewServer(New(), l)
 	ctx, stop := context.WithCancel(context.Background())

@@ -51,12 +51,7 @@ const policy = `<meta http-equiv="Content-Security-Policy" content="default-src 
 
 // Build writes a folder for any web host: the page, and the engine as WebAssembly, also compressed. It needs the go command and the
 // source of mqsim: that of the present folder's module, else that of the version that this program is.
-func Build(ctx context.Context, dir string, say func(string)) error {
-	return BuildWithProgress(ctx, dir, func(t result.Text) { say(t.En) })
-}
-
-// BuildWithProgress is Build with progress messages in both languages.
-func BuildWithProgress(ctx context.Context, dir string, say func(result.Text)) error {
+func Build(ctx context.Context, dir string, say func(result.Text)) error {
 	if err := checkFolder(dir, nil); err != nil {
 		return err
 	}

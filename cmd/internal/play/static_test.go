@@ -16,6 +16,7 @@ import (
 	"github.com/mqsim/mqsim/internal/study/course"
 	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 )
 
@@ -32,7 +33,7 @@ func TestPageOfTheFolder(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "site")
 	compressionLevel, storedSeeds = 1, 0
 	t.Cleanup(func() { compressionLevel, storedSeeds = best, runner.AffordableSeeds })
-	require.NoError(t, Build(t.Context(), dir, func(text string) { t.Log(text) }))
+	require.NoError(t, Build(t.Context(), dir, func(text result.Text) { t.Log(text.En) }))
 	require.NoError(t, checkFolder(dir, nil), "a build can be repeated")
 
 	checkEnginePackages(t, filepath.Join(dir, engineFile))

@@ -16,6 +16,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/mqsim/mqsim/cmd/internal/play"
+	"github.com/mqsim/mqsim/internal/base/localserver"
 	"github.com/mqsim/mqsim/internal/testutil/chromium"
 )
 
@@ -38,7 +39,7 @@ func main() {
 
 // serveLocally starts the server of mqsim play, and returns the address of its page.
 func serveLocally(ctx context.Context) (string, error) {
-	listener, err := play.Listen(0)
+	listener, err := localserver.Listen(0)
 	if err != nil {
 		return "", err
 	}
