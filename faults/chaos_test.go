@@ -78,7 +78,7 @@ func TestEverythingIsUndone(t *testing.T) {
 			}
 		}
 		ok, why := b.c.Settled()
-		require.True(t, ok, "seed %d: %s", seed, why)
+		require.True(t, ok, "seed %d: %s", seed, why.En)
 	}
 	require.Len(t, seen, 20, "every action took part")
 	for action, took := range seen {

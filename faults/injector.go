@@ -203,16 +203,7 @@ func (in *Injector) onEvent(e sim.DomainEvent) {
 }
 
 // Unfired names the entries with when: whose event did not happen.
-func (in *Injector) Unfired() []string {
-	var out []string
-	for _, t := range in.UnfiredTexts() {
-		out = append(out, t.En)
-	}
-	return out
-}
-
-// UnfiredTexts is Unfired in both languages.
-func (in *Injector) UnfiredTexts() []i18n.Text {
+func (in *Injector) Unfired() []i18n.Text {
 	var out []i18n.Text
 	for _, x := range in.waiting {
 		if !x.done {

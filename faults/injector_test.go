@@ -88,7 +88,8 @@ func TestWhenAnEventHappens(t *testing.T) {
 	require.Len(t, b.in.Windows, 2)
 	// s2 is ready again 5 + 3 + 1 (boot) s after t = 0; two more seconds.
 	require.EqualValues(t, (2+5+3+1+2)*second, b.in.Windows[1].From)
-	require.Equal(t, []string{"never was waiting for the event no-such-event, which never occurred"}, b.in.Unfired())
+	require.Len(t, b.in.Unfired(), 1)
+	require.Equal(t, "never was waiting for the event no-such-event, which never occurred", b.in.Unfired()[0].En)
 }
 
 func TestStaggerAndRepetition(t *testing.T) {
@@ -179,10 +180,10 @@ func TestSetupRunsInOrderBeforeTheLoad(t *testing.T) {
 	})
 	s := b.in.Setup()
 	s.Start()
-	ok, _ := s.Done()
+	ok, _ := s.Status()
 	require.False(t, ok)
 	b.to(5 * second)
-	ok, _ = s.Done()
+	ok, _ = s.Status()
 	require.True(t, ok)
 	require.Equal(t, []string{"set-config"}, b.c.Ops)
 }

@@ -45,13 +45,7 @@ func (s *Setup) step() {
 	})
 }
 
-// Done says whether every operation was answered; if not, which one is not.
-func (s *Setup) Done() (bool, string) {
-	ok, why := s.Status()
-	return ok, why.En
-}
-
-// Status is Done with the reason in both languages.
+// Status says whether every operation was answered; if not, which one is not.
 func (s *Setup) Status() (bool, i18n.Text) {
 	if s.next < len(s.list) {
 		return false, i18n.Textf("the setup operation %s has not completed", s.list[s.next].Do)

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -69,7 +70,7 @@ type Cluster interface {
 	// Start boots the servers and then declares topics and queues, in virtual time.
 	Start()
 	// Ready says whether the servers serve and every stream is declared and led; if not, why.
-	Ready() (bool, string)
+	Ready() (bool, i18n.Text)
 	// NewProducer and NewConsumer make one incarnation of a client program. The workload installs
 	// it on a host of its own, so that kill, pause and cuts hit clients as they hit servers.
 	NewProducer(spec *ProducerSpec, sink ProducerSink) Producer
@@ -87,7 +88,7 @@ type Cluster interface {
 	// PartitionName names one as scenarios do: t0-0; RocketMQ a/t0-0.
 	PartitionName(stream int, partition int32) string
 	// Settled says whether the cluster has converged: leaders everywhere, replicas in sync.
-	Settled() (bool, string)
+	Settled() (bool, i18n.Text)
 	// Serve reads once, after the end, what the system would serve to a fresh reader.
 	Serve(visit func(stream int, partition int32, offset int64, body sim.Ref))
 	// Scan decodes after the end every whole message that a host's disks hold.
@@ -269,6 +270,12 @@ type Consumer interface {
 	Ready() bool
 	// Processed: the application finished the delivery; ok=false is a failure (nack, retry topic).
 	Processed(token uint64, ok bool)
+}
+
+// Drainer is a Cluster that has more to finish after the load than Settled waits for, because that is normal while the load runs.
+type Drainer interface {
+	// Drained replaces Settled after the load.
+	Drained() (bool, i18n.Text)
 }
 
 // Skipper is a Consumer that may move past a message which the application fails to process, and never retry it.

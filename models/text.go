@@ -5,30 +5,6 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
-// Bilingual is a Cluster that gives the reasons of Ready and Settled in both languages.
-type Bilingual interface {
-	ReadyText() (bool, i18n.Text)
-	SettledText() (bool, i18n.Text)
-}
-
-// Ready is Cluster.Ready with the reason in both languages.
-func Ready(c Cluster) (bool, i18n.Text) {
-	if b, ok := c.(Bilingual); ok {
-		return b.ReadyText()
-	}
-	ok, why := c.Ready()
-	return ok, i18n.Raw(why)
-}
-
-// Settled is Cluster.Settled with the reason in both languages.
-func Settled(c Cluster) (bool, i18n.Text) {
-	if b, ok := c.(Bilingual); ok {
-		return b.SettledText()
-	}
-	ok, why := c.Settled()
-	return ok, i18n.Raw(why)
-}
-
 // Fidelity is Cluster.Fidelity in both languages.
 func Fidelity(c Cluster) []i18n.Text {
 	var out []i18n.Text

@@ -192,7 +192,7 @@ func (x *execution) setup() bool {
 		begin func()
 		ready func() (bool, i18n.Text)
 	}{
-		{func() {}, func() (bool, i18n.Text) { return models.Ready(x.cluster) }},
+		{func() {}, x.cluster.Ready},
 		{func() { x.writeBackDisks(); x.driver.StartBacklogs() }, x.driver.BacklogStatus},
 		{setup.Start, setup.Status},
 		{x.driver.StartClients, x.driver.ClientStatus},
@@ -386,7 +386,7 @@ func (x *execution) returning() bool {
 func (x *execution) settle() {
 	limit := x.w.Now() + settleLimit
 	for {
-		ok, why := models.Settled(x.cluster)
+		ok, why := x.drained()
 		pending := slices.ContainsFunc(x.inject.Windows, func(f *faults.Window) bool { return f.Operation && !f.Answered })
 		if (ok && (!pending || x.w.Now() >= limit)) || x.stopped() {
 			return
@@ -471,3 +471,11 @@ func (x *execution) count() counters {
 
 // hash is the run's trace hash: every event, every domain event, every byte that a disk took.
 func (x *execution) hash() string { return fmt.Sprintf("%016x", x.w.K.Digest()) }
+
+// drained says whether the cluster has converged after the load; if not, why.
+func (x *execution) drained() (bool, i18n.Text) {
+	if c, ok := x.cluster.(models.Drainer); ok {
+		return c.Drained()
+	}
+	return x.cluster.Settled()
+}

@@ -68,7 +68,7 @@ func (x *execution) input() *checker.Input {
 		}
 	}
 	if x.notReady == "" && !in.Random {
-		in.InvalidTexts = x.inject.UnfiredTexts()
+		in.InvalidTexts = x.inject.Unfired()
 	}
 	if x.sys.LacksFault {
 		in.InvalidTexts = append(in.InvalidTexts, i18n.Textf("none of the scenario's faults applies to this system; check their `systems` and `models`. "+

@@ -52,6 +52,6 @@ func TestAVeryLongRecordingIsRefusedBeforeItIsPlayed(t *testing.T) {
 	}
 	rec.flush()
 	require.NoError(t, f.Close())
-	_, err = Play(f.Name(), nil, "", nil)
+	_, err = Play(f.Name(), nil, nil, "", nil)
 	require.ErrorIs(t, err, errTooLong)
 }

@@ -72,7 +72,8 @@ func (s *stage) state() State {
 		}
 	}
 	if out.Why == "" {
-		out.Healthy, out.Why = s.live.Cluster().Settled()
+		settled, why := s.live.Cluster().Settled()
+		out.Healthy, out.Why = settled, why.En
 	}
 	return out
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/kafka"
 	"github.com/mqsim/mqsim/models/kafka/profile"
@@ -49,7 +50,7 @@ func newBench(t testing.TB, s setup) *bench {
 	b.c.Start()
 	b.until(60*sim.Second, b.c.Ready)
 	b.d.StartClients()
-	b.until(60*sim.Second, b.d.ClientsReady)
+	b.until(60*sim.Second, b.d.ClientStatus)
 	b.origin = b.w.Now()
 	b.d.StartLoad()
 	return b
@@ -96,7 +97,7 @@ func build(t testing.TB, s setup) *bench {
 	return &bench{t: t, w: w, c: c.(*kafka.Cluster), d: workload.NewDriver(w, c, cfg, spec)}
 }
 
-func (b *bench) until(limit sim.Time, ready func() (bool, string)) {
+func (b *bench) until(limit sim.Time, ready func() (bool, i18n.Text)) {
 	b.t.Helper()
 	end := b.w.Now() + limit
 	for {
@@ -106,7 +107,7 @@ func (b *bench) until(limit sim.Time, ready func() (bool, string)) {
 		}
 		if b.w.Now() >= end {
 			b.dump()
-			b.t.Fatalf("after %v: %s", limit, why)
+			b.t.Fatalf("after %v: %s", limit, why.En)
 		}
 		b.w.K.Run(b.w.Now() + 50*sim.Millisecond)
 	}

@@ -245,13 +245,7 @@ func hasTopic(parts []wire.CommitPart, topic string) bool {
 
 // Ready says whether the brokers are registered, every partition is led by its first replica with a
 // full ISR, and the groups exist.
-func (c *Cluster) Ready() (bool, string) {
-	ok, why := c.ReadyText()
-	return ok, why.En
-}
-
-// ReadyText is Ready with the reason in both languages.
-func (c *Cluster) ReadyText() (bool, i18n.Text) {
+func (c *Cluster) Ready() (bool, i18n.Text) {
 	if !c.operator.ready {
 		return false, c.operator.why
 	}
@@ -271,14 +265,10 @@ func (c *Cluster) Mark() {
 
 // Settled says whether the cluster has converged: every broker that runs is registered, every
 // partition has a leader, and its ISR holds all replicas whose brokers run.
-func (c *Cluster) Settled() (bool, string) {
-	ok, why := c.settled(false)
-	return ok, why.En
-}
+func (c *Cluster) Settled() (bool, i18n.Text) { return c.settled(false) }
 
-// SettledText is Settled for the drain, with the reason in both languages. It also waits for open transactions
-// and unreplicated records, which are normal while the load runs.
-func (c *Cluster) SettledText() (bool, i18n.Text) { return c.settled(true) }
+// Drained implements models.Drainer. It also waits for open transactions and unreplicated records.
+func (c *Cluster) Drained() (bool, i18n.Text) { return c.settled(true) }
 
 func (c *Cluster) settled(draining bool) (bool, i18n.Text) {
 	c.adoptPartitions()

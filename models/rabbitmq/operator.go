@@ -180,17 +180,11 @@ func (o *operator) queuesSettled() (bool, i18n.Text) {
 			return false, i18n.Textf("%s is not yet hosted on %s", q.name, o.c.nodes[q.home].host.Name)
 		}
 	}
-	return o.c.SettledText()
+	return o.c.Settled()
 }
 
 // Ready says whether the nodes are one cluster and every queue has its home and its mirrors.
-func (c *Cluster) Ready() (bool, string) {
-	ok, why := c.ReadyText()
-	return ok, why.En
-}
-
-// ReadyText is Ready with the reason in both languages.
-func (c *Cluster) ReadyText() (bool, i18n.Text) {
+func (c *Cluster) Ready() (bool, i18n.Text) {
 	if !c.operator.ready {
 		return false, c.operator.why
 	}
@@ -214,13 +208,7 @@ func (c *Cluster) resetCounts() {
 // Settled says whether the cluster has converged: every node that runs serves and sees the others, every
 // queue has a home and the mirrors that its policy asks for, and those are synchronised where the policy
 // synchronises by itself.
-func (c *Cluster) Settled() (bool, string) {
-	ok, why := c.SettledText()
-	return ok, why.En
-}
-
-// SettledText is Settled with the reason in both languages.
-func (c *Cluster) SettledText() (bool, i18n.Text) {
+func (c *Cluster) Settled() (bool, i18n.Text) {
 	if ok, why := c.formed(); !ok {
 		return false, why
 	}

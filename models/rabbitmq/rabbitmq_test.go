@@ -3,6 +3,7 @@ package rabbitmq_test
 import (
 	"testing"
 
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/rabbitmq"
 	"github.com/mqsim/mqsim/models/rabbitmq/profile"
@@ -90,18 +91,18 @@ func newBench(t testing.TB, s setup) *bench {
 	b.c.Start()
 	b.until(60*sim.Second, b.c.Ready)
 	b.d.StartBacklogs()
-	b.until(60*sim.Second, b.d.BacklogsDone)
+	b.until(60*sim.Second, b.d.BacklogStatus)
 	if s.then != nil {
 		s.then(b)
 	}
 	b.d.StartClients()
-	b.until(60*sim.Second, b.d.ClientsReady)
+	b.until(60*sim.Second, b.d.ClientStatus)
 	b.origin = w.Now()
 	b.d.StartLoad()
 	return b
 }
 
-func (b *bench) until(limit sim.Time, ready func() (bool, string)) {
+func (b *bench) until(limit sim.Time, ready func() (bool, i18n.Text)) {
 	b.t.Helper()
 	end := b.w.Now() + limit
 	for {
@@ -111,7 +112,7 @@ func (b *bench) until(limit sim.Time, ready func() (bool, string)) {
 		}
 		if b.w.Now() >= end {
 			b.dump()
-			b.t.Fatalf("after %v: %s", limit, why)
+			b.t.Fatalf("after %v: %s", limit, why.En)
 		}
 		b.w.K.Run(b.w.Now() + 50*sim.Millisecond)
 	}

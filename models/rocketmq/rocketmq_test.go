@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"testing"
 
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/rocketmq"
 	"github.com/mqsim/mqsim/models/rocketmq/profile"
@@ -77,13 +78,13 @@ func newBench(t testing.TB, s setup) *bench {
 	b.c.Start()
 	b.until(120*sim.Second, b.c.Ready)
 	b.d.StartClients()
-	b.until(60*sim.Second, b.d.ClientsReady)
+	b.until(60*sim.Second, b.d.ClientStatus)
 	b.origin = b.w.Now()
 	b.d.StartLoad()
 	return b
 }
 
-func (b *bench) until(limit sim.Time, ready func() (bool, string)) {
+func (b *bench) until(limit sim.Time, ready func() (bool, i18n.Text)) {
 	b.t.Helper()
 	end := b.w.Now() + limit
 	for {
@@ -93,7 +94,7 @@ func (b *bench) until(limit sim.Time, ready func() (bool, string)) {
 		}
 		if b.w.Now() >= end {
 			b.dump()
-			b.t.Fatalf("after %v: %s", limit, why)
+			b.t.Fatalf("after %v: %s", limit, why.En)
 		}
 		b.w.K.Run(b.w.Now() + 50*sim.Millisecond)
 	}

@@ -12,13 +12,7 @@ import (
 // Settled says whether the cluster has converged: every broker that runs is registered, and every slave
 // has what its master has. A group whose master is down stays as it is, and so does one with two masters:
 // each registration takes id 0 from the other one (RouteInfoManager.registerBroker).
-func (c *Cluster) Settled() (bool, string) {
-	ok, why := c.SettledText()
-	return ok, why.En
-}
-
-// SettledText is Settled with the reason in both languages.
-func (c *Cluster) SettledText() (bool, i18n.Text) {
+func (c *Cluster) Settled() (bool, i18n.Text) {
 	for _, h := range c.servers {
 		if h.Powered() && !h.Up {
 			return false, i18n.Textf("%s is booting", h.Name)

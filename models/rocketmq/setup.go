@@ -279,13 +279,7 @@ func (c *Cluster) warmUp() sim.Time {
 }
 
 // Ready says whether the brokers are registered, slaves have caught up, topics and groups exist.
-func (c *Cluster) Ready() (bool, string) {
-	ok, why := c.ReadyText()
-	return ok, why.En
-}
-
-// ReadyText is Ready with the reason in both languages.
-func (c *Cluster) ReadyText() (bool, i18n.Text) {
+func (c *Cluster) Ready() (bool, i18n.Text) {
 	if !c.operator.ready {
 		return false, c.operator.why
 	}

@@ -162,20 +162,14 @@ func (d *Driver) settings(stream int, section models.Section, over models.Settin
 	return d.cfg.Set.ForStream(&d.cfg.Streams[stream]).With(section, over)
 }
 
-// StartBacklogs sends the backlogs; BacklogsDone says when every message of them is acked.
+// StartBacklogs sends the backlogs; BacklogStatus says when every message of them is acked.
 func (d *Driver) StartBacklogs() {
 	for _, p := range d.backlogs {
 		p.svc.Start()
 	}
 }
 
-// BacklogsDone says whether every backlog is sent and acked; if not, why.
-func (d *Driver) BacklogsDone() (bool, string) {
-	ok, why := d.BacklogStatus()
-	return ok, why.En
-}
-
-// BacklogStatus is BacklogsDone with the reason in both languages.
+// BacklogStatus says whether every backlog is sent and acked; if not, why.
 func (d *Driver) BacklogStatus() (bool, i18n.Text) {
 	for _, p := range d.backlogs {
 		if int64(p.acked) < p.limit {
@@ -201,13 +195,7 @@ func (d *Driver) StartClients() {
 	}
 }
 
-// ClientsReady says whether producers have metadata and consumers their assignment; if not, who lacks it.
-func (d *Driver) ClientsReady() (bool, string) {
-	ok, why := d.ClientStatus()
-	return ok, why.En
-}
-
-// ClientStatus is ClientsReady with the reason in both languages.
+// ClientStatus says whether producers have metadata and consumers their assignment; if not, who lacks it.
 func (d *Driver) ClientStatus() (bool, i18n.Text) {
 	for _, p := range d.producers {
 		if p.client == nil || !p.client.Ready() {

@@ -37,11 +37,11 @@ func newRig(t *testing.T, seed uint64, s models.Stream) *rig {
 	r.c.Start()
 	w.K.Run(second)
 	r.d.StartBacklogs()
-	for ok, _ := r.d.BacklogsDone(); !ok; ok, _ = r.d.BacklogsDone() {
+	for ok, _ := r.d.BacklogStatus(); !ok; ok, _ = r.d.BacklogStatus() {
 		w.K.Run(w.Now() + sim.Millisecond)
 	}
 	r.d.StartClients()
-	for ok, _ := r.d.ClientsReady(); !ok; ok, _ = r.d.ClientsReady() {
+	for ok, _ := r.d.ClientStatus(); !ok; ok, _ = r.d.ClientStatus() {
 		w.K.Run(w.Now() + sim.Millisecond)
 	}
 	r.d.StartLoad()
@@ -190,9 +190,9 @@ func TestRefusedBacklogWaitsLongerAndLonger(t *testing.T) {
 	w.K.Run(second)
 	d.StartBacklogs()
 	w.K.Run(300 * second)
-	done, why := d.BacklogsDone()
+	done, why := d.BacklogStatus()
 	require.False(t, done)
-	require.Contains(t, why, "0 of 10")
+	require.Contains(t, why.En, "0 of 10")
 	require.Less(t, c.tries, 20_000)
 }
 

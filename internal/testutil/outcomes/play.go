@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/scenarios"
@@ -35,9 +36,9 @@ func Play(t *testing.T, model models.Model, sc *scenarios.Scenario, sys *scenari
 	load := sc.Workload(sys)
 	d := workload.NewDriver(w, c, cfg, &load)
 	in := faults.New(w, c, sys.System, sc.Faults, append(slices.Clone(sc.Setup), sc.Operations...))
-	until := func(ready func() (bool, string)) {
+	until := func(ready func() (bool, i18n.Text)) {
 		for ok, why := ready(); !ok; ok, why = ready() {
-			require.Less(t, w.Now(), 300*sim.Second, "%s, seed %d: %s", sc.Name, seed, why)
+			require.Less(t, w.Now(), 300*sim.Second, "%s, seed %d: %s", sc.Name, seed, why.En)
 			w.K.Run(w.Now() + 50*sim.Millisecond)
 		}
 	}
@@ -45,11 +46,11 @@ func Play(t *testing.T, model models.Model, sc *scenarios.Scenario, sys *scenari
 	setup := in.Setup()
 	until(c.Ready)
 	d.StartBacklogs()
-	until(d.BacklogsDone)
+	until(d.BacklogStatus)
 	setup.Start()
-	until(setup.Done)
+	until(setup.Status)
 	d.StartClients()
-	until(d.ClientsReady)
+	until(d.ClientStatus)
 
 	origin, before := w.Now(), w.Net.ServerBytes
 	c.(models.Marker).Mark()

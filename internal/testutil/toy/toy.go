@@ -6,6 +6,7 @@ package toy
 import (
 	"fmt"
 
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -43,17 +44,17 @@ func (c *Cluster) Start() {
 }
 
 // Ready: every server serves.
-func (c *Cluster) Ready() (bool, string) {
+func (c *Cluster) Ready() (bool, i18n.Text) {
 	for _, h := range c.hosts {
 		if !h.Service(models.ServerService).Ready {
-			return false, h.Name + " does not serve"
+			return false, i18n.Raw(h.Name + " does not serve")
 		}
 	}
-	return true, ""
+	return true, i18n.Text{}
 }
 
 // Settled is Ready.
-func (c *Cluster) Settled() (bool, string) { return c.Ready() }
+func (c *Cluster) Settled() (bool, i18n.Text) { return c.Ready() }
 
 // Servers are s1, s2 ...
 func (c *Cluster) Servers() []*sim.Host { return c.hosts }

@@ -42,7 +42,7 @@ func Simulate(sc *scenarios.Scenario, sys *scenarios.System, seed uint64) (*Simu
 		s.Partitions = append(s.Partitions, stream.Partitions)
 	}
 	cluster.Start()
-	for ready, why := models.Ready(cluster); !ready; ready, why = models.Ready(cluster) {
+	for ready, why := cluster.Ready(); !ready; ready, why = cluster.Ready() {
 		if w.Now() > 5*sim.Minute {
 			return nil, i18n.Errorf("the simulated cluster does not start: %s", why)
 		}

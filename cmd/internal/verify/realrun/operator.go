@@ -7,6 +7,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/verify/agent"
 	"github.com/mqsim/mqsim/cmd/internal/verify/product"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -81,7 +82,7 @@ func (r *run) settled() bool {
 }
 
 // Settled implements models.Cluster.
-func (r *run) Settled() (bool, string) { return r.settled(), "" }
+func (r *run) Settled() (bool, i18n.Text) { return r.settled(), i18n.Text{} }
 
 // Do implements models.Cluster.
 func (r *run) Do(op *models.Operation, done func(models.OpAnswer)) {
