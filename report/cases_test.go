@@ -274,15 +274,6 @@ func checkReasons(t *testing.T, r *result.Result) {
 		assert.Equal(t, in.To, at, "the reasons cover the incident")
 	}
 
-	for _, o := range r.Outages {
-		at := o.From
-		for _, p := range o.Budget {
-			assert.Equal(t, at, p.From, "the parts of an outage follow each other")
-			at = p.To
-		}
-		assert.True(t, o.Open || at == o.To, "the budget covers the outage")
-	}
-
 	for _, h := range r.Harms {
 		if assert.NotEmpty(t, h.Reasons, h.Kind) {
 			assert.NotEqual(t, string(blocker.Unknown), h.Reasons[0].Blocker, h.Kind)

@@ -305,11 +305,10 @@ type Outage struct {
 	EndedHow string `json:"ended_how,omitempty"`
 	// Open: not over when the window ended; To is the window's end.
 	Open bool `json:"open,omitempty"`
-	// Budget are the parts of the outage in order of time. They follow each other without a gap and add up to it. They
-	// are the Reasons of the incident to which the outage belongs, or else its own.
+	// Budget are the parts of the outage in order of time, and Waits says what an open outage still waits for. Only files
+	// from before 0.8.0 have them. The Reasons of the incidents say the same.
 	Budget []Part `json:"budget,omitempty"`
-	// Waits says what service still waits for when the outage is open.
-	Waits Text `json:"waits,omitzero"`
+	Waits  Text   `json:"waits,omitzero"`
 	// Reasons say what blocked the producers during a gap in all writes that was too short to be an incident.
 	Reasons []Reason `json:"reasons,omitempty"`
 }

@@ -11,18 +11,17 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/checker"
-	"github.com/mqsim/mqsim/internal/explain/reasons"
 	"github.com/mqsim/mqsim/internal/study"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 )
 
 // A printed wait is a claim: so much of the incident is due to that setting. So with a third of the setting that wait shrinks to what
 // the broker still waits then, and the rest of the incident stays. This is tried for each wait that the default report of a library
-// system prints. And of all outages fewer than one in twenty may have a part without a reason.
+// system prints. And of all incidents fewer than one in twenty may have a part without a reason.
 func TestNamedSettingsDecideByTheirPart(t *testing.T) {
 	testflag.Campaign(t)
 	var mu sync.Mutex
@@ -45,22 +44,19 @@ func TestNamedSettingsDecideByTheirPart(t *testing.T) {
 			})
 		}
 	})
-	t.Logf("%d outages, %d with an unexplained part, %d claims", total, unexplained, tested)
-	require.Less(t, unexplained*20, total, "of %d outages", total)
+	t.Logf("%d incidents, %d with an unexplained part, %d claims", total, unexplained, tested)
+	require.Less(t, unexplained*20, total, "of %d incidents", total)
 	require.Greater(t, tested, 100)
 }
 
 func unexplainedIn(r *result.Result) (all, without int) {
-	for _, o := range r.Outages {
-		if o.Open {
+	for _, in := range r.Incidents {
+		if in.Open {
 			continue
 		}
 		all++
-		for _, p := range o.Budget {
-			if p.Kind == result.PartUnexplained {
-				without++
-				break
-			}
+		if slices.ContainsFunc(in.Reasons, isUnknown) {
+			without++
 		}
 	}
 	return all, without
@@ -78,7 +74,7 @@ func judgedRun(t *testing.T, how manner, sc *scenarios.Scenario, system string) 
 // claim is that a setting decides over a part of an outage.
 type claim struct {
 	system  string
-	outage  result.Outage
+	outage  result.Incident
 	setting string
 	value   int
 	unit    result.Number // of the setting's values; 0: they count copies
@@ -86,14 +82,37 @@ type claim struct {
 	paces   result.Number // of pauses behind it: they take up what it loses until their next turn
 }
 
-// asOutage returns an incident with its waits as a budget.
-func asOutage(in result.Incident) result.Outage {
-	r := &result.Result{
-		Incidents: []result.Incident{in},
-		Outages:   []result.Outage{{Kind: string(in.Side), Scope: "full", From: in.From, To: in.To}},
+func isUnknown(why result.Reason) bool { return why.Blocker == string(blocker.Unknown) }
+
+// waitsOf returns the known reasons of an incident, each with its setting only if that decides how long it lasts.
+func waitsOf(in *result.Incident) []result.Reason {
+	waits := slices.DeleteFunc(slices.Clone(in.Reasons), isUnknown)
+	for i := range waits {
+		if w := &waits[i]; w.Incidental || w.Unexpired {
+			w.Setting, w.Value = "", ""
+		}
 	}
-	reasons.Budgets(r, []checker.Ending{{Read: in.Side == result.ReadSide}}, [][]result.Part{nil})
-	return r.Outages[0]
+	return waits
+}
+
+// These blockers end without the help of the fault: when it is detected, or in the steps that follow.
+var (
+	detections    = []blocker.Kind{blocker.Undetected, blocker.FailedReplica, blocker.DeadMember, blocker.DeadConnection}
+	recoverySteps = []blocker.Kind{
+		blocker.Election, blocker.NoController, blocker.Rebalance,
+		blocker.ServerStarting, blocker.AwaitingTables, blocker.MirrorSync, blocker.SlowReplica,
+		blocker.StaleRoute, blocker.Reconnecting, blocker.TCPBackoff, blocker.Subscription, blocker.Polling, blocker.Waiting,
+	}
+)
+
+func endsByItself(why result.Reason) bool {
+	return slices.Contains(detections, blocker.Kind(why.Blocker)) || slices.Contains(recoverySteps, blocker.Kind(why.Blocker))
+}
+
+// isPace reports whether a wait may be a pause between two tries, and so is neither a detection nor the fault itself.
+func isPace(why result.Reason) bool {
+	isCircumstance := !endsByItself(why) && blocker.StageOf(&why) == blocker.Circumstance
+	return isCircumstance || slices.Contains(recoverySteps, blocker.Kind(why.Blocker))
 }
 
 // claimsOf returns the settings that the default report names for its longest stop, each with the length of its waits.
@@ -109,8 +128,8 @@ func claimsOf(t *testing.T, r *result.Result, table *models.Table) (out []claim)
 
 	text, _, _ := strings.Cut(rendered(t, "markdown", &result.File{Results: []*result.Result{r}}, "en"), "<details")
 	text = strings.ReplaceAll(text, `\`, "")
-	o := asOutage(longest)
-	for i, p := range o.Budget {
+	waits := waitsOf(&longest)
+	for i, p := range waits {
 		_, name, _ := strings.Cut(p.Setting, ".")
 		value, err := strconv.Atoi(p.Value)
 		isPrinted := strings.Contains(text, "("+name+"="+p.Value+")") || strings.Contains(text, "("+name+"="+p.Value+";")
@@ -118,9 +137,9 @@ func claimsOf(t *testing.T, r *result.Result, table *models.Table) (out []claim)
 			continue
 		}
 
-		c := claim{system: r.System, outage: o, setting: p.Setting, value: value, unit: unitOf(table, p.Setting), part: p.To - p.From}
-		for _, later := range o.Budget[i+1:] {
-			if value, err := strconv.Atoi(later.Value); err == nil && later.Kind != result.PartSilence && later.Kind != result.PartFault {
+		c := claim{system: r.System, outage: longest, setting: p.Setting, value: value, unit: unitOf(table, p.Setting), part: p.To - p.From}
+		for _, later := range waits[i+1:] {
+			if value, err := strconv.Atoi(later.Value); err == nil && isPace(later) {
 				c.paces += result.Number(value) * unitOf(table, later.Setting)
 			}
 		}
@@ -162,19 +181,18 @@ var steps = map[string]struct{ share, seconds int64 }{
 
 // newIn is how long an outage waited for what it had not waited for before, or had to wait for again, or how much
 // longer for a state that lasts as long as its fault.
-func newIn(a, before *result.Outage) (sum result.Number) {
-	old := slices.Clone(before.Budget)
-	for _, p := range a.Budget {
-		i := slices.IndexFunc(old, func(q result.Part) bool { return p.Text == q.Text && p.Setting == q.Setting })
-		switch {
-		case i >= 0:
-			if p.Kind == result.PartFault || p.Kind == result.PartService {
-				sum += max(0, (p.To-p.From)-(old[i].To-old[i].From))
-			}
-			old = slices.Delete(old, i, i+1)
-		case p.Kind != result.PartUnexplained:
+func newIn(in, before *result.Incident) (sum result.Number) {
+	old := waitsOf(before)
+	for _, p := range waitsOf(in) {
+		i := slices.IndexFunc(old, func(q result.Reason) bool { return p.Text == q.Text && p.Setting == q.Setting })
+		if i < 0 {
 			sum += p.To - p.From
+			continue
 		}
+		if !endsByItself(p) {
+			sum += max(0, (p.To-p.From)-(old[i].To-old[i].From))
+		}
+		old = slices.Delete(old, i, i+1)
 	}
 	return sum
 }
@@ -210,21 +228,22 @@ func (c *claim) check(t *testing.T, entry scenarios.Entry) {
 	}
 
 	// A trickle before the wait is part of a long downtime, but not of a short one, which therefore begins later.
-	wait, slack := slices.IndexFunc(o.Budget, func(p result.Part) bool { return p.Setting == c.setting }), result.Int(3)/2
+	waits := slices.DeleteFunc(waitsOf(o), func(p result.Reason) bool { return p.Setting != c.setting })
+	slack := result.Int(3) / 2
 	took, others := result.Number(0), result.Number(0) // the same outage; it may be gone, or wait for others in the place of this
 	for _, in := range judgedRun(t, manner{}, sc, c.system).Incidents {
-		near := o.From-slack < in.From && in.From < o.Budget[wait].From+slack
-		if a := asOutage(in); near && a.Kind == o.Kind && in.Kind == result.Down && in.Length() > took {
-			took, others = in.Length(), newIn(&a, o)
+		near := o.From-slack < in.From && in.From < waits[0].From+slack
+		if near && in.Side == o.Side && in.Kind == result.Down && in.Length() > took {
+			took, others = in.Length(), newIn(&in, o)
 		}
 	}
 	step := steps[c.setting]
 	still := result.Number(other) * c.unit
 	still += still*result.Number(step.share)/100 + result.Int(step.seconds) + result.Int(1)/2
-	still *= result.Number(len(slices.DeleteFunc(slices.Clone(o.Budget), func(p result.Part) bool { return p.Setting != c.setting })))
+	still *= result.Number(len(waits))
 	before := o.To - o.From
 	text := fmt.Sprintf("%s, %s: %s outage of %s s, %s s of it by %s=%d; with %d it takes %s s",
-		entry.Name, c.system, o.Kind, before, c.part, c.setting, c.value, other, took)
+		entry.Name, c.system, o.Side, before, c.part, c.setting, c.value, other, took)
 	if took > before-c.part+still+c.paces+others {
 		t.Error(text, "- too long")
 	}

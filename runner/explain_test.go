@@ -55,32 +55,27 @@ func TestOutagesAndLossesAreExplainedByWhatHappened(t *testing.T) {
 	}
 }
 
-// The parts of every outage follow each other from its beginning to its end, and say in both languages what it was spent on.
-func TestBudgetsAddUp(t *testing.T) {
+// The reasons of every incident follow each other from its beginning to its end, and say in both languages what it was spent on.
+func TestReasonsAddUp(t *testing.T) {
 	f := libraryRun(t, "primary-crash")
 	for _, r := range f.Results {
-		for _, o := range r.Outages {
-			if o.Open {
-				require.Empty(t, o.Budget)
-				continue
+		for _, in := range r.Incidents {
+			at := in.From
+			for _, why := range in.Reasons {
+				require.Equal(t, at, why.From)
+				require.Greater(t, why.To, why.From)
+				require.NotEmpty(t, why.Blocker)
+				require.NotEmpty(t, why.Text.En)
+				require.NotEmpty(t, why.Text.Zh)
+				require.Equal(t, why.Setting == "", why.Value == "", why.Setting)
+				at = why.To
 			}
-			require.NotEmpty(t, o.Budget, "%s %s %s", r.System, o.Kind, o.Scope)
-			at := o.From
-			for _, p := range o.Budget {
-				require.Equal(t, at, p.From)
-				require.Greater(t, p.To, p.From)
-				require.NotEmpty(t, p.Kind)
-				require.NotEmpty(t, p.Text.En)
-				require.NotEmpty(t, p.Text.Zh)
-				require.Equal(t, p.Setting == "", p.Value == "", p.Setting)
-				at = p.To
-			}
-			require.Equal(t, o.To, at)
+			require.Equal(t, in.To, at, "%s %s %s", r.System, in.Side, in.Kind)
 		}
 	}
-	kafka := f.Results[0].Outages[0]
-	require.Contains(t, kafka.Budget[0].Text.En, f.Results[0].Incidents[0].Reasons[0].Text.En)
-	require.Equal(t, "broker.zookeeper.session.timeout.ms", kafka.Budget[0].Setting)
-	require.Equal(t, "18000", kafka.Budget[0].Value)
-	require.Greater(t, kafka.Budget[0].To-kafka.Budget[0].From, (kafka.To-kafka.From)/10*9)
+	kafka := f.Results[0].Incidents[0]
+	session := kafka.Reasons[0]
+	require.Equal(t, "broker.zookeeper.session.timeout.ms", session.Setting)
+	require.Equal(t, "18000", session.Value)
+	require.Greater(t, session.To-session.From, kafka.Length()/10*9)
 }

@@ -12,7 +12,6 @@ import (
 	"github.com/mqsim/mqsim/internal/checker/autopsy"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/explain/origin"
-	"github.com/mqsim/mqsim/internal/explain/reasons"
 	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/internal/explain/timeline"
 	"github.com/mqsim/mqsim/models"
@@ -39,10 +38,6 @@ type judged struct {
 	mitigations []models.Cure // that advice may try
 	safest      []models.Cure // its last candidates against a loss
 	defects     []string      // the quirks behind its incidents
-
-	// The scope and the critical path of each outage of res.
-	endings []checker.Ending
-	paths   [][]result.Part
 }
 
 // forget lets go of the worlds and biographies.
@@ -113,7 +108,6 @@ func (x *execution) judge() (*judged, error) {
 	}
 	origin.Tell(out.res, view.Faults, func(own []faults.Window) i18n.Text { return timeline.Origin(view, own) })
 	if x.notReady == "" && !x.how.brief && !x.how.rerun {
-		reasons.Budgets(out.res, out.endings, out.paths)
 		out.res.Story = timeline.Build(view, out.res)
 	}
 	cite(out.res, x.sys.Set.Version())

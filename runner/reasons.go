@@ -94,8 +94,8 @@ func (d *judged) explain() {
 	}
 	explainer := reasons.New(run, r)
 	d.defects = explainer.Incidents()
-	d.endings = d.judge.Endings()
-	explainer.Pauses(d.endings)
+	endings := d.judge.Endings()
+	explainer.Pauses(endings)
 	victims := d.judge.Victims()
 	for i := range r.Harms {
 		r.Harms[i].Storage = x.locate(&r.Harms[i], victims[i])
@@ -104,7 +104,7 @@ func (d *judged) explain() {
 	r.Caveats = append(r.Caveats, x.caveats()...)
 	r.Incidents = ledger.Merge(r.Incidents)
 	ledger.CountTrickles(x.driver.History(), r.Incidents)
-	d.paths = explainer.EndOutages(d.endings)
+	explainer.EndOutages(endings)
 	reasons.AddRules(r, x.cluster)
 }
 

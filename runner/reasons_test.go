@@ -16,7 +16,7 @@ func TestOutagesNeedNoReplay(t *testing.T) {
 	recorded, err := x.judge()
 	require.NoError(t, err)
 	require.Nil(t, recorded.watched)
-	require.NotEmpty(t, recorded.res.Outages[0].Budget)
+	require.NotEmpty(t, recorded.res.Outages[0].EndedHow)
 
 	x.w.DiscardSteps()
 	replayed, err := x.judge()

@@ -46,7 +46,7 @@ func TestThinnedStepsExplainOutagesAlike(t *testing.T) {
 			usual := wholeSteps
 			defer func() { wholeSteps = usual }()
 			whole := judgedAs(t, manner{}, sc, 1, func(x *execution) { require.True(t, x.w.HasSteps(0, x.ended)) })
-			require.NotEmpty(t, whole.res.Outages[0].Budget)
+			require.NotEmpty(t, whole.res.Outages[0].EndedHow)
 
 			wholeSteps = 0
 			thinned := judgedAs(t, manner{}, sc, 1, func(x *execution) { require.False(t, x.w.HasSteps(0, x.ended)) })

@@ -23,13 +23,11 @@ type Waiter interface {
 	Endings() []models.Rule
 }
 
-// EndOutages fills in how each outage ended, and adds the broker's rules behind that. It returns the critical path of
-// each outage, where that is known. endings and paths correspond to r.Outages.
-func (s *Explainer) EndOutages(endings []checker.Ending) (paths [][]result.Part) {
-	paths = make([][]result.Part, len(endings))
+// EndOutages fills in how each outage ended, and adds the broker's rules behind that. endings correspond to r.Outages.
+func (s *Explainer) EndOutages(endings []checker.Ending) {
 	c, ok := s.Cluster.(Waiter)
 	if !ok || s.Record == nil {
-		return paths
+		return
 	}
 
 	rules := c.Endings()
@@ -45,13 +43,12 @@ func (s *Explainer) EndOutages(endings []checker.Ending) (paths [][]result.Part)
 				s.resolveSetting(&why.Parts[k], why.Subjects[k])
 			}
 
-			o.EndedHow, paths[i] = s.endedHow(s.r.Model, o, &why), why.Parts
+			o.EndedHow = s.endedHow(s.r.Model, o, &why)
 			if o.Scope == "full" {
 				s.addRules(o, &why, rules)
 			}
 		}
 	}
-	return paths
 }
 
 // othersWereRead reports whether a gap in all reads of a group ended with a new message of another partition, while the

@@ -184,10 +184,6 @@ func (x *extractor) addOutage(o *result.Outage) {
 	f := Fact{"outage": {o.Kind}, "scope": {o.Scope}, "open": format(o.Open)}
 	x.add(f, period)
 
-	for _, p := range o.Budget {
-		x.add(f, period, Fact{"part": {p.Kind}, "host": {p.Host}, "setting": formatSetting(p.Setting, p.Value), "for": format(p.To - p.From)})
-	}
-
 	// Only a pause has reasons of its own.
 	period["side"], period["kind"] = []string{o.Kind}, []string{paused}
 	x.addReasons(period, o.Reasons)

@@ -69,7 +69,6 @@ func (v Vocabulary) addDeclared() {
 	v.add("side", result.WriteSide, result.ReadSide)
 	v.add("outage", result.WriteSide, result.ReadSide)
 	v.add("kind", result.Down, result.Degraded, result.Lagging, paused)
-	v.add("part", result.PartUnexplained)
 	v.add("entry", result.MomentResumed, result.MomentStands, result.MomentImpaired)
 	v.add("harm", result.HarmLost, result.HarmSkipped, result.HarmCorrupted, result.HarmPhantom, result.HarmDiscarded, result.HarmFailed,
 		result.HarmUnknown, result.HarmWeak, result.HarmWaiting, result.HarmDuplicate, result.HarmReordered)

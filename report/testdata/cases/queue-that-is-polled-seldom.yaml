@@ -6,6 +6,7 @@ systems:
   rabbitmq: {version: "3.12", consumer: {basic.get.pause.ms: 8000}}
 x-view: result
 x-must:
-  - {outage: read, host: consumer-0, setting: consumer.basic.get.pause.ms=8000, for: 7..8.1}
+  - {outage: read, length: 7..8.1}
+  - {side: read, host: consumer-0, setting: consumer.basic.get.pause.ms=8000}
 x-must-not:
-  - {part: unexplained}
+  - {blocker: unknown}

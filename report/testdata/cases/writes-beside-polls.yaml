@@ -11,5 +11,5 @@ x-view: result
 x-must:
   - {side: write, rule: [rabbitmq.minority-keeps-running, rabbitmq.node-in-minority], host: n3}
 x-must-not:
-  - {outage: write, setting: consumer.basic.get.pause.ms}
+  - {side: write, setting: consumer.basic.get.pause.ms}
   - {side: write, rule: rabbitmq.get-pause}
