@@ -17,6 +17,7 @@ lint:
 # Rewrites the embed lists, schema, reference and catalogue. It runs no simulation and changes no golden file.
 generate-quick:
 	go run ./cmd/dev/generate/enginesource
+	go test ./internal/study -run TestFilesAreGenerated -update
 	go generate ./...
 	go run ./cmd/mqsim explain --markdown > docs/reference.md
 	go test ./cmd/dev/generate/translations -run TestCatalogue -update

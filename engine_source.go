@@ -31,7 +31,7 @@ import "embed"
 //go:embed internal/explain/harm/*[^t].go
 //go:embed internal/explain/origin/*[^t].go
 //go:embed internal/explain/playback/*[^t].go internal/explain/playback/sequence_edit.go internal/explain/playback/sequence_select.go internal/explain/playback/sequence_text.go
-//go:embed internal/explain/reasons/*[^t].go internal/explain/reasons/budget.go
+//go:embed internal/explain/reasons/*[^t].go
 //go:embed internal/explain/runview/*[^t].go
 //go:embed internal/explain/sample/*[^t].go
 //go:embed internal/explain/summary/*[^t].go
@@ -93,7 +93,7 @@ import "embed"
 //go:embed models/workload/jepsen/*[^t].go
 //go:embed result/*[^t].go result/redact.go result/result.go result/text.go result/verdict.go
 //go:embed runner/*[^t].go runner/inspect.go runner/interrupt.go runner/judge_input.go runner/placement.go runner/probe_placement.go runner/result.go runner/throughput.go
-//go:embed scenarios/assumed.go scenarios/boot.go scenarios/cases.go scenarios/caveats.go scenarios/clients.go scenarios/decode.go scenarios/detach.go scenarios/digest.go scenarios/documents.go scenarios/encode.go scenarios/expect.go scenarios/faultkeys.go scenarios/faults.go scenarios/hardware.go scenarios/hints.go scenarios/implied.go scenarios/incidents.go scenarios/keys.go scenarios/library.go scenarios/lint.go scenarios/models.go scenarios/openmessaging.go scenarios/operations.go scenarios/problem.go scenarios/registry.go scenarios/rewrite.go scenarios/scenario.go scenarios/selectors.go scenarios/served.go scenarios/set.go scenarios/starter.go scenarios/steady.go scenarios/streams.go scenarios/systems.go scenarios/teaches.go scenarios/teaches_js.go scenarios/timeline.go scenarios/uses.go scenarios/vary.go scenarios/verbs.go scenarios/yaml.go scenarios/yamlerror.go scenarios/yamlversion.go scenarios/zones.go
+//go:embed scenarios/*[^t].go scenarios/boot.go scenarios/digest.go scenarios/expect.go scenarios/lint.go scenarios/set.go
 //go:embed scenarios/internal/dictionary/*[^t].go
 //go:embed scenarios/internal/docgen/*[^t].go
 //go:embed sim/*[^t].go sim/disk_fault.go sim/freelist.go sim/host.go sim/net.go

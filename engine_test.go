@@ -16,8 +16,8 @@ func TestSourceListIsCurrent(t *testing.T) {
 
 func TestOnlyWhatDecidesResultsIsEmbedded(t *testing.T) {
 	for name, want := range map[string]bool{
-		"go.mod": true, "sim/trace.go": true, "sim/kernel_test.go": false, "scenarios/study.go": false, "serve/server.go": false,
-		"internal/base/i18n/zh/runner.po": false,
+		"go.mod": true, "sim/trace.go": true, "sim/kernel_test.go": false, "scenarios/questions.txt": false, "serve/server.go": false,
+		"internal/base/i18n/zh/runner.po": false, "internal/study/cards.go": false,
 	} {
 		_, err := source.Open(name)
 		require.Equal(t, want, err == nil, name)

@@ -264,11 +264,9 @@ func TestSettingsInLessonsAreRun(t *testing.T) {
 	for _, e := range scenarios.Library() {
 		texts[e.Name] = load(t, e.Name).LessonText.En
 	}
-	for _, q := range scenarios.Questions() {
-		a, ok := scenarios.AnswerTo(q.ID) //nolint:staticcheck // the deprecated name must keep working
-		require.True(t, ok, q.ID)
-		if a.Scenario != "" { // the advice before the figures also names settings that this run does not vary
-			texts[a.Scenario] += " " + study.Lookup(q.ID).Shown().En
+	for _, c := range study.Cards() {
+		if c.Scenario != "" { // the advice before the figures also names settings that this run does not vary
+			texts[c.Scenario] += " " + c.Shown().En
 		}
 	}
 

@@ -9,9 +9,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/study"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
-	"github.com/mqsim/mqsim/scenarios"
 )
 
 // figureFile holds the numbers that the answers to questions name.
@@ -20,8 +20,8 @@ const figureFile = "../internal/study/data/figures.txt"
 // Every number in an answer is that of a run, as one would say it.
 func TestFigures(t *testing.T) {
 	testflag.Long(t)
-	byScenario := map[string][]scenarios.Figure{}
-	for _, f := range scenarios.Figures() { //nolint:staticcheck // the deprecated name must keep working
+	byScenario := map[string][]study.Figure{}
+	for _, f := range study.Figures() {
 		byScenario[f.Scenario] = append(byScenario[f.Scenario], f)
 	}
 	var lines []string

@@ -5,7 +5,6 @@ package scenarios
 import (
 	"fmt"
 
-	"github.com/mqsim/mqsim/internal/study"
 	"github.com/mqsim/mqsim/scenarios/internal/docgen"
 )
 
@@ -26,7 +25,7 @@ func grammar() *docgen.Language {
 		Values: map[string][]string{
 			"crash": crashWords, "shape": shapeWords, "direction": directionWords, "port": portWords,
 			"style": styleWords, "clients": clientWords, "ops": opWords, "error": errorWords, "what": damageWords,
-			"wait": waitWords, "hardware": profileNames(), "teaches": study.IDs(), "assumed": assumedWords, "show": showWords,
+			"wait": waitWords, "hardware": profileNames(), "teaches": questionIDs(), "assumed": assumedWords, "show": showWords,
 		},
 	}
 	for _, a := range actions {

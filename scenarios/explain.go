@@ -4,56 +4,17 @@ package scenarios
 
 import (
 	"fmt"
-	"slices"
-	"strings"
 
-	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/study"
-	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/scenarios/internal/dictionary"
 )
 
-// Explain says in "en" or "zh" what a word means: a metric, an action, an operation, a key of the language, a setting
-// of any model (acks, or kafka.acks), an event, a role, a quirk, a hardware profile, a question ID, or one of the lists
-// version, quirks and questions. A word with several meanings gets them all. If it has none, ok is false and hint is
-// the nearest word that has one.
-func Explain(word, lang string) (text, hint string, ok bool) {
-	parts, sep := language().Explain(word, lang), "\n\n"
-	if c := study.Lookup(strings.ToUpper(word)); c != nil {
-		word = c.ID
-		parts = append(parts, c.ID+": "+c.Text.In(lang), c.Explanation("").In(lang))
-		for _, f := range c.FollowUps("") {
-			parts = append(parts, f.Text().In(lang))
-		}
-	}
-	switch word {
-	case "questions":
-		for _, q := range study.Questions() {
-			parts = append(parts, q.ID+": "+q.Text.In(lang))
-		}
-		sep = "\n"
-	case "quirks":
-		sep = "\n"
-	}
-	if len(parts) == 0 {
-		return "", models.Nearest(word, Words()), false
-	}
-	for _, t := range tables() {
-		word = strings.TrimPrefix(word, t.Model+".")
-	}
-	// A word that most scenarios use is shown by none in particular.
-	if names := Shown(word); len(names) > 0 && 2*len(names) <= len(loaded()) {
-		parts = append(parts, i18n.Sprintf(lang, "shown by: %s", strings.Join(names, ", ")))
-	}
-	return strings.Join(parts, sep) + "\n", "", true
-}
+// Meanings says in "en" or "zh" what a word of the language means, with one text for each meaning: a metric, an action, an
+// operation, a key, a setting of any model (acks, or kafka.acks), an event, a role, a quirk, a hardware profile, or one of the
+// lists version and quirks.
+func Meanings(word, lang string) []string { return language().Explain(word, lang) }
 
-// Words returns all words that Explain knows, sorted.
-func Words() []string {
-	words := slices.Concat(language().Words(), study.IDs(), []string{"questions"})
-	slices.Sort(words)
-	return slices.Compact(words)
-}
+// Words returns all words that have Meanings.
+func Words() []string { return language().Words() }
 
 // language describes the scenario language to the dictionary.
 func language() dictionary.Language {

@@ -5,9 +5,12 @@ package scenarios
 
 import (
 	"cmp"
+	_ "embed"
 	"fmt"
 	"regexp"
 	"slices"
+	"strings"
+	"sync"
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/base/i18n"
@@ -299,13 +302,20 @@ func (s *Scenario) readSystemNames(o *object, key string) []string {
 	return texts
 }
 
+// questions has the IDs of the study questions, one on each line. A test of internal/study, which imports this package, writes it.
+//
+//go:embed questions.txt
+var questions string
+
+var questionIDs = sync.OnceValue(func() []string { return strings.Fields(questions) })
+
 var questionID = regexp.MustCompile(`^[KRBM][0-9]{2,3}$`)
 
 func (s *Scenario) teaches(o *object) {
 	texts, nodes := o.words("teaches")
 	for i, t := range texts {
 		switch {
-		case !isQuestion(t):
+		case !slices.Contains(questionIDs(), t):
 			hint := ""
 			if !questionID.MatchString(t) {
 				hint = o.d.nearest(t, questionIDs())

@@ -4,10 +4,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/stretchr/testify/require"
+
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/stretchr/testify/require"
 )
 
 const pair2 = `name: x
@@ -167,36 +167,17 @@ systems:
 	require.Equal(t, "all", s.System("d").Set.Str(models.ProducerSection, "acks"), "a key without a value takes the copy's away")
 }
 
-func TestExplain(t *testing.T) {
-	for _, word := range testflag.Sample(Words(), 10) {
-		for _, lang := range []string{"en", "zh"} {
-			text, _, ok := Explain(word, lang)
-			require.True(t, ok, word)
-			require.NotEmpty(t, text, word)
-		}
-	}
-	_, _, ok := Explain("log.index.interval.bytes 怎么设置", "en")
-	require.False(t, ok, "a sentence is no setting")
-	_, hint, ok := Explain("min.insync.replica", "en")
-	require.False(t, ok)
-	require.Equal(t, "min.insync.replicas", hint)
+func TestActionsAndOperationsHaveMeanings(t *testing.T) {
 	for _, a := range actions {
-		text, _, ok := Explain(a.name, "en")
-		require.True(t, ok, a.name)
+		text := strings.Join(Meanings(a.name, "en"), "\n")
+		require.NotEmpty(t, text, a.name)
 		for _, key := range a.keys {
 			require.Contains(t, text, key)
 		}
 	}
 	for _, o := range operations {
-		_, _, ok := Explain(o.name, "en")
-		require.True(t, ok, o.name)
+		require.NotEmpty(t, Meanings(o.name, "en"), o.name)
 	}
-	zh, _, _ := Explain("kill", "zh")
-	require.Contains(t, zh, "立即终止进程")
-	k05, _, _ := Explain("K05", "en")
-	require.Regexp(t, "shown by: .*primary-crash", k05)
-	acks, _, _ := Explain("kafka.acks", "en")
-	require.Contains(t, acks, "default: 1; all since 3.0")
 }
 
 func TestSetByPosition(t *testing.T) {

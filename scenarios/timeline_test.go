@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -64,7 +65,5 @@ func TestShown(t *testing.T) {
 		require.Contains(t, Shown(word), scenario, word)
 	}
 	require.Empty(t, Shown("no-such-word"))
-	text, _, ok := Explain("isr-shrink", "en")
-	require.True(t, ok)
-	require.Contains(t, text, "kafka, simulation event")
+	require.Contains(t, strings.Join(Meanings("isr-shrink", "en"), "\n"), "kafka, simulation event")
 }

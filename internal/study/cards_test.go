@@ -236,7 +236,7 @@ func TestOneSharedWordIsNoMatch(t *testing.T) {
 		"how do I filter coffee beans without paper cups", "股票行情", "what time is it", "what is a window function",
 		"how does flow control work in TCP", "Nacos 注册中心的原理",
 	} {
-		assert.Empty(t, Ask(sentence), sentence)
+		assert.Empty(t, ask(sentence), sentence)
 	}
 }
 
@@ -251,8 +251,12 @@ func TestAnkiExport(t *testing.T) {
 	require.Equal(t, Path("")[0].Text.Zh, rows[0][1])
 }
 
-func TestPagesAreGenerated(t *testing.T) {
-	for file, want := range map[string]string{"../../docs/glossary.md": Glossary(), "../../docs/notes.md": Notes()} {
+func TestFilesAreGenerated(t *testing.T) {
+	for file, want := range map[string]string{
+		"../../docs/glossary.md":        Glossary(),
+		"../../docs/notes.md":           Notes(),
+		"../../scenarios/questions.txt": strings.Join(IDs(), "\n") + "\n",
+	} {
 		if testflag.Update() {
 			require.NoError(t, os.WriteFile(file, []byte(want), 0o644))
 		}

@@ -65,19 +65,6 @@ var index = sync.OnceValue(func() *search.Index {
 	return search.New(append(entries, search.Entry{Passages: []search.Passage{{Asks: phrasings()[nothing]}}}))
 })
 
-// Ask returns up to four questions that match an English or Chinese sentence, best first, or none if no card clearly answers it.
-func Ask(sentence string) []Question {
-	cards, sure := Nearest(sentence, 4)
-	if !sure || slices.Contains(Brokers, strings.ToLower(sentence)) { // a broker's name is no question
-		return nil
-	}
-	var out []Question
-	for _, c := range cards {
-		out = append(out, c.Question)
-	}
-	return out
-}
-
 // Search returns the three terms, cards, error messages or settings that are nearest to an English or Chinese sentence. If sure
 // is true, the first one answers it.
 func Search(sentence string, tables []*models.Table) (near []Found, sure bool) {

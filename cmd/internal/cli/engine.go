@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/study"
 	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
@@ -50,7 +51,7 @@ func asProblems(err error) scenarios.Problems {
 }
 
 func (realEngine) Explain(word, lang string) (text, hint string, ok bool) {
-	text, hint, ok = scenarios.Explain(word, lang)
+	text, hint, ok = study.Explain(word, lang)
 	if rule := blocker.Lookup(word); rule != nil { // an event or a quirk may have the same name
 		text, ok = strings.TrimRight(rule.Explain(lang)+"\n\n"+text, "\n"), true
 	}

@@ -29,7 +29,7 @@ func (a *app) explainCommand() *cobra.Command {
 			return nil
 		},
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]cobra.Completion, cobra.ShellCompDirective) {
-			return scenarios.Words(), cobra.ShellCompDirectiveNoFileComp
+			return study.Words(), cobra.ShellCompDirectiveNoFileComp
 		},
 		RunE: func(_ *cobra.Command, args []string) error {
 			if markdown {
@@ -134,7 +134,7 @@ func (a *app) answers(entries []study.Found, question, lang string) {
 func entryText(f study.Found, question, lang string) string {
 	c := study.Lookup(f.ID)
 	if c == nil {
-		return scenarios.Found(f).Text(lang)
+		return f.Text(lang)
 	}
 	before, after := c.FollowUpsFor(question)
 	return cardText(c, study.OnlyBrokerIn(question), lang, before, after)
@@ -160,7 +160,7 @@ func (a *app) nearest(heading i18n.Msg, list []study.Found, lang string) {
 		_, _ = fmt.Fprintf(a.out, "\n%s\n", heading.In(lang))
 	}
 	for _, f := range list {
-		a.prose("", scenarios.Found(f).Key()+": "+f.Title.In(lang))
+		a.prose("", f.Key()+": "+f.Title.In(lang))
 	}
 }
 

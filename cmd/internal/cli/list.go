@@ -11,6 +11,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/layout"
+	"github.com/mqsim/mqsim/internal/study"
 	"github.com/mqsim/mqsim/internal/study/syllabus"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -30,7 +31,7 @@ func (a *app) listCommand() *cobra.Command {
 			case markdown && !claims:
 				return usage("--markdown requires --claims")
 			case markdown:
-				fmt.Fprint(a.out, scenarios.Notes())
+				fmt.Fprint(a.out, study.Notes())
 				return nil
 			case claims:
 				a.claims()
@@ -50,7 +51,7 @@ func (a *app) listCommand() *cobra.Command {
 func (a *app) claims() {
 	lang := a.lang.value
 	model := ""
-	for _, c := range scenarios.Claims() {
+	for _, c := range study.Claims() {
 		if c.Model != model {
 			if model != "" {
 				fmt.Fprintln(a.out)
@@ -177,7 +178,7 @@ func (a *app) listIndexes(listed []*scenarios.Scenario) {
 		a.prose("     ", strings.Join(byModel[model], ", "))
 	}
 	a.incidents(listed)
-	for _, q := range scenarios.Questions() {
+	for _, q := range study.Questions() {
 		if names := answers[q.ID]; len(names) > 0 {
 			fmt.Fprintf(a.out, "\n%s  %s\n", q.ID, q.Text.In(a.lang.value))
 			a.prose("     ", strings.Join(names, ", "))

@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/study"
 	"github.com/mqsim/mqsim/scenarios"
 )
 
@@ -13,7 +14,7 @@ import (
 // files are run.
 func TestConceptsAreShown(t *testing.T) {
 	t.Chdir(t.TempDir())
-	for _, c := range scenarios.Concepts() { //nolint:staticcheck // the deprecated name must keep working
+	for _, c := range study.Concepts() {
 		words := strings.Fields(c.Run)
 		if words[0] == "run" {
 			e, _, ok := scenarios.Find(words[1])
@@ -41,8 +42,8 @@ func TestConceptsAreShown(t *testing.T) {
 		case c.Question == "K20": // the answer names these figures
 			require.Contains(t, out.String(), "00000000000000000000.index 239 entries")
 			require.Contains(t, out.String(), "958 records")
-			answer, _ := scenarios.AnswerTo("K20") //nolint:staticcheck // the deprecated name must keep working
-			require.Contains(t, answer.Text.En, "958 messages has an index of 239 entries")
+			answer := study.Lookup("K20").Answer("")
+			require.Contains(t, answer.En, "958 messages has an index of 239 entries")
 		}
 	}
 }

@@ -5,7 +5,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/layout"
-	"github.com/mqsim/mqsim/scenarios"
+	"github.com/mqsim/mqsim/internal/study"
 )
 
 // suggestion is a line of the overview: a subject and the scenarios to start with.
@@ -43,7 +43,7 @@ func (a *app) overview() {
 	suggest("Scenarios by broker", byBroker)
 	line("Questions")
 	line("  mqsim explain \"can acks=all lose data?\"  ask in your own words")
-	line("  mqsim learn                              study all %d questions", len(scenarios.Questions()))
+	line("  mqsim learn                              study all %d questions", len(study.Questions()))
 	line("\nAll scenarios: mqsim list          Check your cluster: mqsim audit FILE")
 	line("All commands:  mqsim --help        Watch in a browser: mqsim play")
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/hbollon/go-edlib"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/scenarios"
+	"github.com/mqsim/mqsim/internal/study"
 )
 
 // target is one scenario to load: a name of the library or a file.
@@ -33,7 +33,7 @@ func choose(args []string, pattern string, library []string) ([]target, error) {
 			all = append(all, target{file: arg})
 		case slices.Contains(library, parent):
 			all = append(all, target{name: parent, caseName: caseName})
-		case slices.ContainsFunc(scenarios.Questions(), func(q scenarios.Question) bool { return strings.EqualFold(q.ID, arg) }):
+		case slices.ContainsFunc(study.Questions(), func(q study.Question) bool { return strings.EqualFold(q.ID, arg) }):
 			return nil, usage("%s is a question, not a scenario; 'mqsim explain %s' answers it and lists related scenarios", arg, arg)
 		default:
 			return nil, usage("no scenario %q in the library%s; run 'mqsim list' to see them, or give a file path that has a slash or ends in .yaml",
