@@ -13,7 +13,6 @@ import (
 	"testing/fstest"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/study"
 )
 
 //go:embed *.html *.css *.js comparison.json
@@ -21,15 +20,11 @@ var sources embed.FS
 
 var files = sync.OnceValue(func() fstest.MapFS { return assemble(sources) })
 
-// assemble returns the files of the page: its sources with LF line ends, whatever the checkout had, the module
-// translations.js, which holds the page's part of the catalogue, and glossary.json.
+// assemble returns the files of the page: its sources with LF line ends, whatever the checkout had, and the module
+// translations.js, which holds the page's part of the catalogue.
 func assemble(sources fs.FS) fstest.MapFS {
 	chinese, _ := json.Marshal(i18n.Translations("report-page-js.po")) // a map of strings always encodes
-	glossary, _ := json.Marshal(study.Terms())                         // so do texts
-	out := fstest.MapFS{
-		"translations.js": {Data: fmt.Appendf(nil, "export const CHINESE = %s;\n", chinese)},
-		"glossary.json":   {Data: glossary},
-	}
+	out := fstest.MapFS{"translations.js": {Data: fmt.Appendf(nil, "export const CHINESE = %s;\n", chinese)}}
 	names, _ := fs.Glob(sources, "*") // the pattern is valid
 	for _, name := range names {
 		data, _ := fs.ReadFile(sources, name) // an embedded file is always readable

@@ -11,6 +11,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/localserver"
+	"github.com/mqsim/mqsim/internal/study"
 	"github.com/mqsim/mqsim/internal/study/learnstate"
 	"github.com/mqsim/mqsim/internal/study/practice"
 	"github.com/mqsim/mqsim/report/page"
@@ -76,6 +77,8 @@ func (s *Server) route(w http.ResponseWriter, r *http.Request) {
 		s.replyState(w, r)
 	case "/questions":
 		localserver.Reply(w, r, Questions())
+	case "/glossary.json":
+		localserver.Reply(w, r, study.Terms())
 	case "/search":
 		localserver.Reply(w, r, Search(r.URL.Query().Get("q")))
 	case "/play":

@@ -22,6 +22,7 @@ import (
 
 	"github.com/mqsim/mqsim"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/study"
 	"github.com/mqsim/mqsim/internal/study/course"
 	"github.com/mqsim/mqsim/internal/study/practice"
 	"github.com/mqsim/mqsim/report"
@@ -179,8 +180,9 @@ func (e *Engine) stored(ctx context.Context, r *Request) (*storedRun, error) {
 	return &storedRun{answer, seeds}, err
 }
 
-// pageInto adds the page, told that its engine is in the browser.
+// pageInto adds the page, told that its engine is in the browser, and the glossary.
 func pageInto(files map[string][]byte) error {
+	files["glossary.json"], _ = json.Marshal(study.Terms()) // texts always encode
 	return fs.WalkDir(page.Files(), ".", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
 			return err
