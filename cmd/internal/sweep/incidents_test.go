@@ -75,10 +75,10 @@ func TestIncidentsAreFound(t *testing.T) {
 			}
 			return ""
 		}
-		look := func(set string, from, to int) *Catch {
+		look := func(set string, from, to int) *catch {
 			src, err := Random(random.Drawing{Model: p.model, Sets: append(p.sets[:len(p.sets):len(p.sets)], set)}, seeds(to)[from-1:], "")
 			require.NoError(t, err)
-			c, err := Hunt(context.Background(), src, Options{}, shows)
+			c, err := huntFor(context.Background(), src, Options{}, shows)
 			require.NoError(t, err)
 			return c
 		}

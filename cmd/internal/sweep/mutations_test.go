@@ -72,7 +72,7 @@ func TestMutations(t *testing.T) {
 
 // notice tries one seed, and if that shows nothing (or is 0) all from 1 on. A schedule that shows something without
 // the mutation too does not count.
-func notice(t *testing.T, d random.Drawing, opt Options, seed uint64) *Catch {
+func notice(t *testing.T, d random.Drawing, opt Options, seed uint64) *catch {
 	t.Helper()
 	from, to := seed, seed
 	if seed == 0 {
@@ -94,7 +94,7 @@ func notice(t *testing.T, d random.Drawing, opt Options, seed uint64) *Catch {
 	}
 }
 
-func hunt(t *testing.T, d random.Drawing, opt Options, from, to uint64) *Catch {
+func hunt(t *testing.T, d random.Drawing, opt Options, from, to uint64) *catch {
 	t.Helper()
 	var list []uint64
 	for seed := from; seed <= to; seed++ {
@@ -102,7 +102,7 @@ func hunt(t *testing.T, d random.Drawing, opt Options, from, to uint64) *Catch {
 	}
 	src, err := Random(d, list, "")
 	require.NoError(t, err)
-	c, err := Hunt(context.Background(), src, opt, func(l *Line) string { return strings.Join(l.Classes(), ", ") })
+	c, err := huntFor(context.Background(), src, opt, func(l *Line) string { return strings.Join(l.Classes(), ", ") })
 	require.NoError(t, err)
 	return c
 }

@@ -4,16 +4,16 @@ import (
 	"context"
 )
 
-// Catch is the first schedule of a hunt that showed what was looked for.
-type Catch struct {
+// catch is the first schedule of a hunt that showed what was looked for.
+type catch struct {
 	Schedules int    // that it took, this one included
 	Class     string // what it showed
 	Line      Line
 }
 
-// Hunt goes through a source until a run shows something that shows names; nil if none does. The answer is the
+// huntFor goes through a source until a run shows something that shows names; nil if none does. The answer is the
 // first such unit in the source's order, whatever the number of workers.
-func Hunt(ctx context.Context, src Source, opt Options, shows func(*Line) string) (*Catch, error) {
+func huntFor(ctx context.Context, src Source, opt Options, shows func(*Line) string) (*catch, error) {
 	opt.Stop = func(lines []Line) bool {
 		for i := range lines {
 			if shows(&lines[i]) != "" {
@@ -31,7 +31,7 @@ func Hunt(ctx context.Context, src Source, opt Options, shows func(*Line) string
 		name, seed := src.Key(i)
 		place[unit{name, seed}] = i
 	}
-	var best *Catch
+	var best *catch
 	for i := range lines {
 		l := &lines[i]
 		at := place[unit{l.Scenario, l.Seed}] + 1
@@ -39,7 +39,7 @@ func Hunt(ctx context.Context, src Source, opt Options, shows func(*Line) string
 			continue
 		}
 		if class := shows(l); class != "" {
-			best = &Catch{Schedules: at, Class: class, Line: *l}
+			best = &catch{Schedules: at, Class: class, Line: *l}
 		}
 	}
 	return best, nil
