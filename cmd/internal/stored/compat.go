@@ -1,6 +1,5 @@
-// Package stored tests the guarantee of docs/upgrading.md: what was written with or against a release keeps
-// working. Each folder in testdata holds files that the release of that name wrote; they are never edited. Package
-// api checks the exported Go names.
+// Package stored tests the guarantee of docs/upgrading.md: what was written with a release keeps
+// working. Each folder in testdata holds files that the release of that name wrote; they are never edited.
 //
 // If a test reports that a number differs because your change corrects a wrong result, add the line that it prints,
 // with the reason, to testdata/efe7ec5/corrected.txt.
