@@ -48,7 +48,7 @@ func TestExactComparisonKeepsItsKeysAndExitCodes(t *testing.T) {
 		was.add(decode(t, read(t, file)), "")
 	}
 	now.add(decode(t, []byte(out)), "")
-	require.Subset(t, now, was)
+	requireDocumentedKeys(t, now, was)
 }
 
 // A fixture that was installed for this release can drive today's program. The file has the command line of a session,

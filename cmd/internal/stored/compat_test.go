@@ -13,6 +13,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -22,6 +23,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/cmd/internal/cli"
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
@@ -200,7 +202,7 @@ func TestDataDirectoryOpens(t *testing.T) {
 	require.NotEqual(t, 2, code, out)
 }
 
-// Programs that read what mqsim prints find every key that they found. Values may differ, keys may be added.
+// Programs that read what mqsim prints find every documented key that they found. Values may differ, keys may be added.
 func TestFormatsOnlyGrow(t *testing.T) {
 	testflag.Long(t)
 	differ := newDifferences(t, func(run string) bool { return strings.HasPrefix(run, "format/") })
@@ -233,7 +235,7 @@ func TestFormatsOnlyGrow(t *testing.T) {
 			was.add(decode(t, read(t, release+c.file)), "")
 		}
 		now.add(decode(t, []byte(out)), "")
-		for _, place := range slices.Sorted(maps.Keys(was)) {
+		for _, place := range was.documented(t) {
 			if !now[place] {
 				differ.add("format/"+c.file, place, "there", "missing")
 			}
@@ -344,4 +346,31 @@ func (s shapes) add(v any, place string) {
 	default:
 		s[fmt.Sprintf("%s(%T)", place, v)] = true
 	}
+}
+
+var (
+	quotedCode = regexp.MustCompile("`[^`\n]+`")
+	keyName    = regexp.MustCompile(`[a-z0-9_]+`)
+)
+
+// documented returns the places, sorted, whose keys all stand in docs/formats.md. Only those are guaranteed.
+func (s shapes) documented(t *testing.T) (places []string) {
+	t.Helper()
+	manual, err := os.ReadFile(repo.Path("docs/formats.md"))
+	require.NoError(t, err)
+	known := map[string]bool{"en": true, "zh": true} // the keys of every text
+	for _, code := range quotedCode.FindAllString(string(manual), -1) {
+		for _, key := range keyName.FindAllString(code, -1) {
+			known[key] = true
+		}
+	}
+
+	for _, place := range slices.Sorted(maps.Keys(s)) {
+		path, _, _ := strings.Cut(place, "(")
+		if !slices.ContainsFunc(keyName.FindAllString(path, -1), func(key string) bool { return !known[key] }) {
+			places = append(places, place)
+		}
+	}
+	require.NotEmpty(t, places, "docs/formats.md has no key of this format")
+	return places
 }

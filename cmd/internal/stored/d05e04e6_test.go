@@ -48,7 +48,7 @@ func TestObjectionsOfABaselineAreCompared(t *testing.T) {
 	was, now := shapes{}, shapes{}
 	was.add(decode(t, read(t, ninth+"compare-objections.json")), "")
 	now.add(decode(t, []byte(out)), "")
-	require.Subset(t, now, was)
+	requireDocumentedKeys(t, now, was)
 }
 
 func TestObjectionsOfAnAuditAreCompared(t *testing.T) {

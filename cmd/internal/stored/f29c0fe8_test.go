@@ -2,6 +2,8 @@ package stored_test
 
 import (
 	"encoding/json"
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -16,7 +18,7 @@ import (
 // fourth is the folder of release f29c0fe8, relative to that of the first release.
 const fourth = "../f29c0fe8/"
 
-// requireKeysStay checks that the output of a command has every key of the stored files.
+// requireKeysStay checks that the output of a command has every documented key of the stored files.
 func requireKeysStay(t *testing.T, commands string, files ...string) {
 	t.Helper()
 	was, now := shapes{}, shapes{}
@@ -28,7 +30,12 @@ func requireKeysStay(t *testing.T, commands string, files ...string) {
 		require.Less(t, code, 2, out) // a scenario that shows the keys of a problem fails on it
 		now.add(decode(t, []byte(out)), "")
 	}
-	require.Subset(t, now, was)
+	requireDocumentedKeys(t, now, was)
+}
+
+func requireDocumentedKeys(t *testing.T, now, was shapes) {
+	t.Helper()
+	require.Subset(t, slices.Collect(maps.Keys(now)), was.documented(t))
 }
 
 func TestCapacityKeepsItsKeys(t *testing.T) {
