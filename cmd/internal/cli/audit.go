@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/mqsim/mqsim/cmd/internal/audit"
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/scenarios"
@@ -216,9 +217,9 @@ func (a *app) auditDeployments(ctx context.Context, found deployments, opt audit
 	}
 	switch {
 	case bugs != nil:
-		return &exitError{codeInvalid, bugs}
+		return &exit.Error{Code: exit.Invalid, Err: bugs}
 	case len(failures) > 0:
-		return &exitError{code: codeFail}
+		return &exit.Error{Code: exit.Fail}
 	}
 	return nil
 }

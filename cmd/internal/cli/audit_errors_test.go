@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/cmd/internal/audit"
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
@@ -51,7 +52,7 @@ func TestBugInOneDeploymentLeavesTheOthersAudited(t *testing.T) {
 	require.Len(t, found.clusters, 2)
 
 	err = a.auditDeployments(&faultyContext{Context: t.Context()}, found, audit.Options{Gate: &audit.Gate{Loss: true}}, []sink{{format: "json"}}, o)
-	require.Equal(t, codeInvalid, exitCode(err))
+	require.Equal(t, codeInvalid, exit.Code(err))
 	require.ErrorContains(t, err, "a planted bug")
 	var r audit.Report
 	require.NoError(t, json.Unmarshal(out.Bytes(), &r))

@@ -5,6 +5,7 @@ import (
 	"os"
 	"slices"
 
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/cmd/internal/importer/inputs"
 	"github.com/mqsim/mqsim/result"
@@ -50,10 +51,10 @@ func (a *app) deployments(args []string, opt importer.Options) (out deployments,
 		return out, nil
 	}
 	inv, given, err := a.inventory(files, opt)
-	switch exitCode(err) {
-	case codeOK:
+	switch exit.Code(err) {
+	case exit.OK:
 		out.clusters = append(out.clusters, inv.Clusters...)
-	case codeInvalid:
+	case exit.Invalid:
 		out.crashes = []inputs.Crash{{Name: given[0].Name, At: importer.Place{File: given[0].Name}, Err: err}}
 	default:
 		return out, err

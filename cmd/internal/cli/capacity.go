@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/mqsim/mqsim/cmd/internal/capacity"
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
@@ -93,10 +94,10 @@ func (a *app) capacity(c *cobra.Command, args []string, o *capacityOptions) erro
 
 func (o *capacityOptions) outcome(r *capacity.Report) error {
 	if missed := r.MissedTarget(); len(missed) > 0 {
-		return &exitError{codeFail, i18n.Errorf("--target %s is not carried by %s", o.target, i18n.Names(missed))}
+		return exit.Errorf(exit.Fail, "--target %s is not carried by %s", o.target, i18n.Names(missed))
 	}
 	if overloaded := r.Overloaded(); len(overloaded) > 0 && !o.allowOverload {
-		return &exitError{codeFail, i18n.Errorf("the scenario's rate is not sustained by %s; if that is intended, pass --allow-overload", i18n.Names(overloaded))}
+		return exit.Errorf(exit.Fail, "the scenario's rate is not sustained by %s; if that is intended, pass --allow-overload", i18n.Names(overloaded))
 	}
 	return nil
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -145,7 +146,7 @@ func (a *app) openOne(arg string, sets []string, systems ...string) (*scenarios.
 
 	list, problems, err := a.openCases(targets[0], baseOnly, sets, systems...)
 	if len(problems) > 0 {
-		err = &exitError{codeUsage, errors.New(problems.Report(a.errLang))}
+		err = &exit.Error{Code: exit.Usage, Err: errors.New(problems.Report(a.errLang))}
 	}
 	if err != nil {
 		return nil, scenarios.Entry{}, err

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/mqsim/mqsim/cmd/internal/capacity"
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/gate"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/outfile"
@@ -257,10 +258,10 @@ func (a *app) comparisonOutcome(c *gate.Comparison, o *compareOptions) error {
 	case "incomparable":
 		return a.refuseChanged(c)
 	case "regression", "different":
-		return &exitError{code: codeFail}
+		return &exit.Error{Code: exit.Fail}
 	case "incomplete":
 		if o.failOnIncomplete {
-			return &exitError{code: codeFail}
+			return &exit.Error{Code: exit.Fail}
 		}
 	}
 	return nil

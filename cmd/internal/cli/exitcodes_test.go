@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"gopkg.in/yaml.v3"
 
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/report"
@@ -348,7 +349,7 @@ func crossSessions(t *testing.T) {
 		require.NoError(t, err)
 		var out bytes.Buffer
 		require.NoError(t, format.Render(&out, f, report.Options{}))
-		return exitCode(outcome(f)), out.String()
+		return exit.Code(exit.ForResults(f)), out.String()
 	}
 
 	for _, g := range impact.Grounds {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/serve"
@@ -67,13 +68,13 @@ func (a *app) fault(ctx context.Context, args []string, path, control, cluster s
 	}
 	ready, err := a.faultTarget(ctx, path, control, cluster)
 	if err != nil {
-		return &exitError{codeUsage, err}
+		return &exit.Error{Code: exit.Usage, Err: err}
 	}
 	state, err := ready.Order(ctx, command)
 	if _, malformed := errors.AsType[*runner.InputError](err); malformed {
 		return err
 	} else if err != nil {
-		return &exitError{codeFail, err}
+		return &exit.Error{Code: exit.Fail, Err: err}
 	}
 	var b strings.Builder
 	for _, h := range state.Hosts {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
@@ -47,7 +48,7 @@ func (a *app) inspect(paths []string, in models.Inspection) error {
 		damaged += n
 	}
 	if damaged > 0 {
-		return &exitError{codeFail, i18n.Errorf("%s", i18n.Pluralf(damaged, "damaged in %d place", "damaged in %d places", damaged))}
+		return exit.Errorf(exit.Fail, "%s", i18n.Pluralf(damaged, "damaged in %d place", "damaged in %d places", damaged))
 	}
 	return nil
 }

@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/internal/study"
 	"github.com/mqsim/mqsim/internal/study/syllabus"
@@ -113,7 +113,7 @@ func (a *app) list(pattern, word string, withIndexes bool) error {
 		}
 	}
 	if len(listed) == 0 {
-		return &exitError{codeNothing, i18n.Errorf("no scenario has %q as a broker, or in its name, title or subject%s", word, didYouMean(word, brokers))}
+		return exit.Errorf(exit.Nothing, "no scenario has %q as a broker, or in its name, title or subject%s", word, didYouMean(word, brokers))
 	}
 	a.listBySubject(listed)
 	if withIndexes {

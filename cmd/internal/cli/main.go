@@ -11,6 +11,7 @@ import (
 	"os/signal"
 	"syscall"
 
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
@@ -26,35 +27,9 @@ func runProcess(outside streams) {
 	os.Exit(run(realEngine{}, os.Args[1:], outside))
 }
 
-// Exit codes. Before anything runs only codeUsage and codeNothing are possible; afterwards an INVALID
-// run outranks a failed expectation, because it says nothing about expectations.
-const (
-	codeOK          = 0
-	codeFail        = 1 // an expectation failed or a violation was found
-	codeUsage       = 2 // the command line or a scenario is wrong
-	codeInvalid     = 3 // a run is INVALID, or an internal error
-	codeNothing     = 4 // nothing was selected
-	codeInterrupted = 130
-)
-
-// exitError ends the program with a code; without an error nothing more is printed.
-type exitError struct {
-	code int
-	err  error
-}
-
-func (e *exitError) Error() string {
-	if e.err == nil {
-		return fmt.Sprintf("exit code %d", e.code)
-	}
-	return e.err.Error()
-}
-
-func (e *exitError) Unwrap() error { return e.err }
-
 // usage makes an error of the command line or of a scenario.
 func usage(format i18n.Msg, args ...any) error {
-	return &exitError{codeUsage, i18n.Errorf(format, args...)}
+	return exit.Errorf(exit.Usage, format, args...)
 }
 
 // run is main without the process: it gives the exit code.
@@ -69,39 +44,22 @@ func run(e engine, args []string, streams streams) int {
 		stop() // a second signal ends anything at once
 		if !a.orderly.Load() {
 			a.log("mqsim: interrupted")
-			os.Exit(codeInterrupted)
+			os.Exit(exit.Interrupted)
 		}
 	})()
 	root := newRoot(a)
 	root.SetArgs(args)
 	err := root.ExecuteContext(ctx)
-	if code := exitCode(err); code == codeOK || code == codeFail {
+	if code := exit.Code(err); code == exit.OK || code == exit.Fail {
 		err = cmp.Or(out.err, err)
 	}
-	code := exitCode(err)
-	switch exit, ok := errors.AsType[*exitError](err); {
-	case err == nil, ok && exit.err == nil:
-	case code == codeInterrupted:
+	code := exit.Code(err)
+	switch failure, ok := errors.AsType[*exit.Error](err); {
+	case err == nil, ok && failure.Err == nil:
+	case code == exit.Interrupted:
 		a.log("mqsim: interrupted")
 	default:
 		_, _ = fmt.Fprintln(streams.err, "mqsim: "+result.PlainLines(i18n.ErrorText(err).In(a.errLang)))
 	}
 	return code
-}
-
-// exitCode maps an error of a command to the code of the process.
-func exitCode(err error) int {
-	if err == nil {
-		return codeOK
-	}
-	if errors.Is(err, context.Canceled) {
-		return codeInterrupted
-	}
-	if exit, ok := errors.AsType[*exitError](err); ok {
-		return exit.code
-	}
-	if _, ok := errors.AsType[*runner.InputError](err); ok {
-		return codeUsage
-	}
-	return codeInvalid
 }

@@ -23,6 +23,16 @@ import (
 	"github.com/mqsim/mqsim/scenarios"
 )
 
+// The exit codes that the manual promises.
+const (
+	codeOK          = 0
+	codeFail        = 1
+	codeUsage       = 2
+	codeInvalid     = 3
+	codeNothing     = 4
+	codeInterrupted = 130
+)
+
 // mqsim in the scripts is the program; mqsim-fake is the program with a fake engine, for what does
 // not depend on the simulation: selection, exit codes, files.
 func TestMain(m *testing.M) {

@@ -4,6 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/mqsim/mqsim"
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/serve"
 )
@@ -63,5 +64,5 @@ func (a *app) replay(path string, o *replayOptions) error {
 	if err := a.write(p.Report, to, o.look(a)); err != nil {
 		return err
 	}
-	return outcome(p.Report)
+	return exit.ForResults(p.Report)
 }

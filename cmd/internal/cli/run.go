@@ -11,6 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/outfile"
 	"github.com/mqsim/mqsim/report"
@@ -160,7 +161,7 @@ func (a *app) run(c *cobra.Command, args []string, o *runOptions) error {
 		return err
 	}
 	a.annotate(f)
-	return outcome(f)
+	return exit.ForResults(f)
 }
 
 // judgeStrictly lets no scenario pass because its file lacks checks, or because its faults miss a system.
@@ -427,18 +428,4 @@ func (to *runFiles) closeRecords(whole bool) error {
 		}
 	}
 	return errors.Join(errs...)
-}
-
-// outcome is the exit code that the results ask for.
-func outcome(f *result.File) error {
-	switch f.Worst() {
-	case result.Invalid:
-		return &exitError{code: codeInvalid}
-	case result.Fail:
-		return &exitError{code: codeFail}
-	}
-	if len(f.Results) == 0 {
-		return &exitError{codeNothing, i18n.Errorf("nothing was selected")}
-	}
-	return nil
 }

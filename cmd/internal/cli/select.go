@@ -8,6 +8,7 @@ import (
 
 	"github.com/hbollon/go-edlib"
 
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/study"
 )
@@ -58,9 +59,9 @@ func choose(args []string, pattern string, library []string) ([]target, error) {
 	case len(out) > 0:
 		return out, nil
 	case pattern != "":
-		return nil, &exitError{codeNothing, i18n.Errorf("nothing matches -k %s", pattern)}
+		return nil, exit.Errorf(exit.Nothing, "nothing matches -k %s", pattern)
 	}
-	return nil, &exitError{codeNothing, i18n.Errorf("nothing selected: specify scenarios or files, or use -k PATTERN; 'mqsim list' shows the library")}
+	return nil, exit.Errorf(exit.Nothing, "nothing selected: specify scenarios or files, or use -k PATTERN; 'mqsim list' shows the library")
 }
 
 func isFile(arg string) bool {

@@ -4,6 +4,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 )
 
 func TestChoose(t *testing.T) {
@@ -32,7 +34,7 @@ func TestChoose(t *testing.T) {
 		got, err := choose(c.args, c.pattern, library)
 		if c.err != "" {
 			require.ErrorContains(t, err, c.err)
-			require.Equal(t, c.code, exitCode(err), "%v", c)
+			require.Equal(t, c.code, exit.Code(err), "%v", c)
 			continue
 		}
 		require.NoError(t, err)
@@ -50,7 +52,7 @@ func TestKeepSystems(t *testing.T) {
 	require.Equal(t, []bool{false, true}, keep)
 	_, err = keepSystems([]string{"kafka-ack1"}, systems)
 	require.ErrorContains(t, err, "did you mean kafka-acks1?")
-	require.Equal(t, codeUsage, exitCode(err))
+	require.Equal(t, codeUsage, exit.Code(err))
 }
 
 func TestSeeds(t *testing.T) {

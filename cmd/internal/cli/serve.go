@@ -17,6 +17,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/serve"
@@ -197,7 +198,7 @@ func (a *app) serve(ctx context.Context, args []string, o *serveOptions) error {
 	}
 	out, err := planSessionFiles(files, o.ready, o.record)
 	if err != nil {
-		return &exitError{codeUsage, err}
+		return &exit.Error{Code: exit.Usage, Err: err}
 	}
 	defer out.cleanUp()
 	clusters[0].Record = out.partial
@@ -229,7 +230,7 @@ func (a *app) serveOnce(ctx context.Context, clusters []serve.Options, to []sink
 	a.describe(o, servers...)
 	faults := &sessionFaults{a: a, o: o, servers: servers}
 	application := &application{o: o, servers: servers, output: a.err, lang: a.errLang}
-	exit, err := a.session(ctx, application, faults, out)
+	failure, err := a.session(ctx, application, faults, out)
 	if err != nil {
 		return err
 	}
@@ -258,18 +259,18 @@ func (a *app) serveOnce(ctx context.Context, clusters []serve.Options, to []sink
 		return o.fixture.report(f, cmp.Or(commandOutcome(f, servers, true), a.checkClients(o.fixture, f, servers), faults.checkInjected(f)))
 	}
 	if len(o.command) == 0 {
-		return outcome(f)
+		return exit.ForResults(f)
 	}
-	exit = cmp.Or(exit, commandOutcome(f, servers, connected), faults.checkInjected(f))
-	if exit == nil {
+	failure = cmp.Or(failure, commandOutcome(f, servers, connected), faults.checkInjected(f))
+	if failure == nil {
 		faults.tell(uncovered...)
 	}
-	return application.blame(exit)
+	return application.blame(failure)
 }
 
-// session announces the clusters and serves them until the command exits or a signal arrives. exit is the command's
-// failure, if any.
-func (a *app) session(ctx context.Context, application *application, faults *sessionFaults, out *sessionFiles) (exit, err error) {
+// session announces the clusters and serves them until the command exits or a signal arrives. failure is the
+// command's.
+func (a *app) session(ctx context.Context, application *application, faults *sessionFaults, out *sessionFiles) (failure, err error) {
 	servers, o := application.servers, application.o
 	ready := serve.ReadyOf(servers...)
 	ready.CA = o.ca
@@ -300,7 +301,7 @@ func (a *app) session(ctx context.Context, application *application, faults *ses
 		_, _ = fmt.Fprintf(a.err, "page: %s\n", url)
 	}
 	application.ready, application.readyFile = ready, out.own
-	return application.run(ctx, func(ctx context.Context, env []string) (exit, err error) {
+	return application.run(ctx, func(ctx context.Context, env []string) (failure, err error) {
 		if len(o.command) > 0 {
 			return a.runChild(ctx, o.command, env)
 		}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
 	"github.com/mqsim/mqsim/serve"
@@ -67,9 +68,9 @@ type application struct {
 	failedStarts []i18n.Text // of the workers, once run has returned
 }
 
-// run calls test with the environment of the command, and supervises the workers until it returns. exit is the failure
-// of the test, if any.
-func (app *application) run(ctx context.Context, test func(ctx context.Context, env []string) (exit, err error)) (exit, err error) {
+// run calls test with the environment of the command, and supervises the workers until it returns. failure is that
+// of the test.
+func (app *application) run(ctx context.Context, test func(ctx context.Context, env []string) (failure, err error)) (failure, err error) {
 	if len(app.o.workers) == 0 {
 		return test(ctx, app.environment(app.ready))
 	}
@@ -86,18 +87,18 @@ func (app *application) run(ctx context.Context, test func(ctx context.Context, 
 	defer shutDown()
 	var running sync.WaitGroup
 	var workers []*worker
-	output, failures := &sharedOutput{to: app.output}, make([]error, len(app.o.workers))
+	output, errs := &sharedOutput{to: app.output}, make([]error, len(app.o.workers))
 	for i := range app.o.workers {
 		w := app.newWorker(i, output)
 		workers = append(workers, w)
 		running.Go(func() {
-			failures[i] = w.supervise(supervising)
-			if failures[i] != nil {
+			errs[i] = w.supervise(supervising)
+			if errs[i] != nil {
 				abort()
 			}
 		})
 	}
-	exit, err = test(testing, app.environment(app.ready))
+	failure, err = test(testing, app.environment(app.ready))
 	for _, s := range app.servers {
 		s.Conclude()
 	}
@@ -106,19 +107,19 @@ func (app *application) run(ctx context.Context, test func(ctx context.Context, 
 	for _, w := range workers {
 		if problem := w.failedStart(); !problem.IsZero() {
 			app.failedStarts = append(app.failedStarts, problem)
-			if exit == nil || exitCode(exit) == codeInterrupted {
+			if failure == nil || exit.Code(failure) == exit.Interrupted {
 				w.note(problem)
 			}
 		}
 	}
-	return exit, errors.Join(err, errors.Join(failures...))
+	return failure, errors.Join(err, errors.Join(errs...))
 }
 
 // blame puts the workers that could not start before a failure that has a message.
 func (app *application) blame(failure error) error {
-	if exit, ok := errors.AsType[*exitError](failure); ok && exit.err != nil && exit.code != codeInterrupted {
+	if e, ok := errors.AsType[*exit.Error](failure); ok && e.Err != nil && e.Code != exit.Interrupted {
 		for _, problem := range app.failedStarts {
-			failure = &exitError{exit.code, i18n.Errorf("%s; then %w", problem, failure)}
+			failure = exit.Errorf(e.Code, "%s; then %w", problem, failure)
 		}
 	}
 	return failure

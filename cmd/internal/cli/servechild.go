@@ -10,6 +10,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/proctree"
 	"github.com/mqsim/mqsim/result"
@@ -42,8 +43,8 @@ func childEnvironment(ready serve.Ready, readyFile string, users []string) []str
 	return env
 }
 
-// runChild runs a command on mqsim's own streams until it exits. exit is its failure, if any.
-func (a *app) runChild(ctx context.Context, command, env []string) (exit, err error) {
+// runChild runs a command on mqsim's own streams until it exits. failure is nil if it succeeds.
+func (a *app) runChild(ctx context.Context, command, env []string) (failure, err error) {
 	child := childCommand(ctx, command, env)
 	child.Stdin, child.Stdout, child.Stderr = os.Stdin, a.out, a.err
 	if out, ok := a.out.(*standardOutput); ok {
@@ -66,43 +67,43 @@ func childCommand(ctx context.Context, command, env []string) *exec.Cmd {
 	return child
 }
 
-// awaitChild starts a command and waits for it. exit is its failure, if any.
-func awaitChild(ctx context.Context, child *exec.Cmd) (exit, err error) {
+// awaitChild starts a command and waits for it. failure is nil if it succeeds.
+func awaitChild(ctx context.Context, child *exec.Cmd) (failure, err error) {
 	if err := child.Start(); err != nil {
 		return nil, usage("cannot run %s: %w", child.Args[0], err)
 	}
 	if untie, err := proctree.Tie(child.Process.Pid); err == nil { // without that, only a kill of mqsim leaves the command behind
 		defer untie()
 	}
-	failure, failed := errors.AsType[*exec.ExitError](child.Wait())
+	ended, failed := errors.AsType[*exec.ExitError](child.Wait())
 	switch {
 	case ctx.Err() != nil:
-		return &exitError{codeInterrupted, ctx.Err()}, nil
+		return &exit.Error{Code: exit.Interrupted, Err: ctx.Err()}, nil
 	case !failed:
 		return nil, nil
 	}
-	code := failure.ExitCode()
-	if status, ok := failure.Sys().(syscall.WaitStatus); ok && status.Signaled() {
+	code := ended.ExitCode()
+	if status, ok := ended.Sys().(syscall.WaitStatus); ok && status.Signaled() {
 		code = 128 + int(status.Signal()) // as shells report it
 	}
-	return &exitError{code, i18n.Errorf("%s failed: %v", child.Args[0], failure)}, nil
+	return exit.Errorf(code, "%s failed: %v", child.Args[0], ended), nil
 }
 
 // commandOutcome is the outcome of a session whose command has succeeded. The report has a result for each server.
 func commandOutcome(f *result.File, servers []*serve.Server, connected bool) error {
 	if f.Worst() == result.Invalid {
-		return outcome(f)
+		return exit.ForResults(f)
 	}
 	for i, s := range servers {
 		if loss := describeLoss(s, f.Results[i]); !loss.IsZero() {
-			return &exitError{codeFail, i18n.Errorf("%s; if that is intended, pass --allow-loss NAME", loss)}
+			return exit.Errorf(exit.Fail, "%s; if that is intended, pass --allow-loss NAME", loss)
 		}
 	}
-	if err := outcome(f); err != nil {
+	if err := exit.ForResults(f); err != nil {
 		return err
 	}
 	if !connected {
-		return &exitError{codeNothing, i18n.Errorf("nothing was tested: no client connected to the cluster")}
+		return exit.Errorf(exit.Nothing, "nothing was tested: no client connected to the cluster")
 	}
 	return nil
 }

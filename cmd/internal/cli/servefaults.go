@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/shell"
 	"github.com/mqsim/mqsim/result"
@@ -98,11 +99,11 @@ func (f *sessionFaults) checkInjected(report *result.File) error {
 	switch {
 	case slices.ContainsFunc(report.Results, func(r *result.Result) bool { return len(r.Faults) > 0 }):
 	case f.o.chaos > 0 && f.o.seeded:
-		return &exitError{codeInvalid, i18n.Errorf("the command exited before any fault was injected; set --chaos=DURATION to the command's running time")}
+		return exit.Errorf(exit.Invalid, "the command exited before any fault was injected; set --chaos=DURATION to the command's running time")
 	case f.o.chaos > 0:
-		return &exitError{codeInvalid, i18n.Errorf("the command exited before any fault was injected: --chaos waits for its first message, and it sent none")}
+		return exit.Errorf(exit.Invalid, "the command exited before any fault was injected: --chaos waits for its first message, and it sent none")
 	case f.o.schedule != nil && len(report.Results[0].Operations) == 0:
-		return &exitError{codeInvalid, i18n.Errorf("the command exited before any fault was injected")}
+		return exit.Errorf(exit.Invalid, "the command exited before any fault was injected")
 	}
 	return nil
 }

@@ -12,6 +12,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
@@ -100,7 +101,7 @@ func (a *app) checkClients(f *fixture, file *result.File, servers []*serve.Serve
 		switch {
 		case s.Connected():
 		case len(r.Faults)+len(r.Operations) > 0:
-			failure = &exitError{codeNothing, i18n.Errorf("nothing was tested: faults were injected, but %s", unused)}
+			failure = exit.Errorf(exit.Nothing, "nothing was tested: faults were injected, but %s", unused)
 		default:
 			a.note("%s", unused)
 			warnings = append(warnings, unused)
@@ -115,8 +116,8 @@ func (a *app) checkClients(f *fixture, file *result.File, servers []*serve.Serve
 // report sends the result as JSON and returns the session's failure, if any. That always has a message, because the
 // last line of standard error is the headline of a failed test.
 func (f *fixture) report(file *result.File, failure error) error {
-	if exit, ok := errors.AsType[*exitError](failure); ok && exit.err == nil {
-		exit.err = i18n.Errorf("the session's verdict is %s", file.Worst())
+	if e, ok := errors.AsType[*exit.Error](failure); ok && e.Err == nil {
+		e.Err = i18n.Errorf("the session's verdict is %s", file.Worst())
 	}
 	format, err := report.Lookup("json")
 	if err != nil {

@@ -15,6 +15,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/internal/base/credential"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/shell"
@@ -131,13 +132,13 @@ func (a *app) serveRuns(ctx context.Context, cluster serve.Options, to []sink, o
 	}
 	switch passed, failed, _ := c.count(); {
 	case ctx.Err() != nil:
-		return &exitError{codeInterrupted, ctx.Err()}
+		return &exit.Error{Code: exit.Interrupted, Err: ctx.Err()}
 	case calm.failure != nil:
 		return calm.failure
 	case failed > 0:
-		return &exitError{code: codeFail}
+		return &exit.Error{Code: exit.Fail}
 	case passed == 0:
-		return &exitError{code: codeInvalid}
+		return &exit.Error{Code: exit.Invalid}
 	}
 	return nil
 }
@@ -231,7 +232,7 @@ func (c *chaosRuns) aim(server *serve.Server, calm *chaosRun) error {
 	}
 	state, err := server.State()
 	if state.FirstMessage == 0 && calm.failure == nil {
-		calm.failure = &exitError{codeNothing, i18n.Errorf("nothing was tested: the cluster acknowledged no message")}
+		calm.failure = exit.Errorf(exit.Nothing, "nothing was tested: the cluster acknowledged no message")
 	}
 	g.SetPeriod(state)
 	c.campaign = g.Aim(calm.observed.Usage)
@@ -242,8 +243,8 @@ func (c *chaosRuns) aim(server *serve.Server, calm *chaosRun) error {
 func (r *chaosRun) decide(server *serve.Server, f *result.File, baseline chaos.Baseline) {
 	report := f.Results[0]
 	r.done = true
-	if r.failure == nil && outcome(f) != nil {
-		r.failure = &exitError{codeFail, i18n.Errorf("the session's verdict is %s; repeat the run to see its report", report.Verdict)}
+	if r.failure == nil && exit.ForResults(f) != nil {
+		r.failure = exit.Errorf(exit.Fail, "the session's verdict is %s; repeat the run to see its report", report.Verdict)
 	}
 	r.warnings = result.TextsOf(server.Problems(report))
 	gaveUp, outlasted := baseline.Unfinished(report)
@@ -252,7 +253,7 @@ func (r *chaosRun) decide(server *serve.Server, f *result.File, baseline chaos.B
 	}
 	r.failure = cmp.Or(r.failure, commandOutcome(f, []*serve.Server{server}, true))
 	if r.failure == nil && len(gaveUp) > 0 {
-		r.failure = &exitError{codeFail, i18n.Errorf("%s, but none in the run without faults", gaveUp[0].Text)}
+		r.failure = exit.Errorf(exit.Fail, "%s, but none in the run without faults", gaveUp[0].Text)
 	}
 	switch {
 	case r.number == 0:
@@ -286,17 +287,17 @@ func (c *chaosRuns) runCommand(ctx context.Context, application *application, r 
 	}
 	output, workerOutput, began := &tailBuffer{}, &tailBuffer{}, time.Now()
 	application.ready, application.readyFile, application.output = ready, readyFile, workerOutput
-	r.failure, err = application.run(ctx, func(ctx context.Context, env []string) (exit, err error) {
+	r.failure, err = application.run(ctx, func(ctx context.Context, env []string) (failure, err error) {
 		ctx, cancel := context.WithCancelCause(ctx)
 		defer cancel(nil)
 		go c.limitTime(ctx, server, r.schedule, cancel)
 		child := childCommand(ctx, c.o.command, env)
 		defer ownProcessGroup(child)()
 		child.Stdout, child.Stderr = output, output
-		if exit, err = awaitChild(ctx, child); ctx.Err() != nil {
-			return &exitError{codeFail, context.Cause(ctx)}, nil
+		if failure, err = awaitChild(ctx, child); ctx.Err() != nil {
+			return &exit.Error{Code: exit.Fail, Err: context.Cause(ctx)}, nil
 		}
-		return exit, err
+		return failure, err
 	})
 	r.output, r.workerOutput, r.took = output.String(), workerOutput.String(), time.Since(began)
 	return err

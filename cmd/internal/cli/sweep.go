@@ -15,6 +15,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/cmd/internal/sweep"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/outfile"
@@ -226,7 +227,7 @@ func (a *app) keepFinding(base, text string) (path string, err error) {
 			return path, a.put(to, []byte(text))
 		}
 		if err != nil {
-			return path, &exitError{codeInvalid, err}
+			return path, &exit.Error{Code: exit.Invalid, Err: err}
 		}
 	}
 }
@@ -339,12 +340,12 @@ func (a *app) writeSummary(s *sweep.Summary, to sink) error {
 func sweepOutcome(s *sweep.Summary, lines []sweep.Line) error {
 	switch s.Worst() {
 	case result.Invalid:
-		return &exitError{code: codeInvalid}
+		return &exit.Error{Code: exit.Invalid}
 	case result.Fail:
-		return &exitError{codeFail, describeUnmet(s, lines)}
+		return &exit.Error{Code: exit.Fail, Err: describeUnmet(s, lines)}
 	}
 	if len(lines) == 0 {
-		return &exitError{codeNothing, i18n.Errorf("the sweep has no runs")}
+		return exit.Errorf(exit.Nothing, "the sweep has no runs")
 	}
 	return nil
 }

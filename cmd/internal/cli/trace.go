@@ -10,6 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/report"
@@ -182,10 +183,10 @@ func whatIfOutcome(found []*result.WhatIf) (failure error) {
 	for _, f := range found {
 		for _, pair := range f.Pairs {
 			if pair.Before.Worse(pair.After) == result.Invalid {
-				return &exitError{code: codeInvalid}
+				return &exit.Error{Code: exit.Invalid}
 			}
 			if pair.After == result.Fail && slices.ContainsFunc(pair.Changes, addsProblem) {
-				failure = &exitError{codeFail, i18n.Errorf("the change brings a problem, and the scenario does not expect it")}
+				failure = exit.Errorf(exit.Fail, "the change brings a problem, and the scenario does not expect it")
 			}
 		}
 	}

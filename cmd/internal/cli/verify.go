@@ -6,6 +6,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/cmd/internal/verify"
 	"github.com/mqsim/mqsim/cmd/internal/verify/install"
 	"github.com/mqsim/mqsim/cmd/internal/verify/realrun"
@@ -89,9 +90,9 @@ func (a *app) verify(c *cobra.Command, args []string, o *verifyOptions) error {
 func verificationError(r *verify.Report) error {
 	switch r.Verdict() {
 	case verify.Differs:
-		return &exitError{code: codeFail}
+		return &exit.Error{Code: exit.Fail}
 	case verify.Inconclusive:
-		return &exitError{code: codeInvalid}
+		return &exit.Error{Code: exit.Invalid}
 	default:
 		return nil
 	}

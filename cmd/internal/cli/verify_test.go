@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/cmd/internal/verify"
 )
 
@@ -15,6 +16,6 @@ func TestExitCodesOfVerify(t *testing.T) {
 		{verify.Differs, verify.Inconclusive}: codeInvalid,
 	} {
 		r := &verify.Report{Systems: []*verify.System{{Verdict: verdicts[0]}, {Verdict: verdicts[1]}}}
-		require.Equal(t, want, exitCode(verificationError(r)), verdicts)
+		require.Equal(t, want, exit.Code(verificationError(r)), verdicts)
 	}
 }
