@@ -15,6 +15,7 @@ import (
 	"gopkg.in/yaml.v3"
 
 	"github.com/mqsim/mqsim/cmd/internal/exit"
+	"github.com/mqsim/mqsim/cmd/internal/session"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/report"
@@ -343,7 +344,7 @@ func crossSessions(t *testing.T) {
 	o := prepareOutputs(t)
 	judge := func(kind result.ObjectionKind, allowed allowedProblems) (code int, junit string) {
 		f := o.makeFile(t, 0, plantedHarms[kind].plant)
-		allowed.enforce(f.Results[0], o.server.Problems(f.Results[0]))
+		session.Enforce(f.Results[0], o.server.Problems(f.Results[0]), allowed)
 
 		format, err := report.Lookup("junit")
 		require.NoError(t, err)

@@ -6,21 +6,17 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/mqsim/mqsim/cmd/internal/exit"
+	"github.com/mqsim/mqsim/cmd/internal/session"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/serve"
 )
-
-// readyVariable names the ready file for 'mqsim fault'.
-const readyVariable = "MQSIM_READY"
 
 func (a *app) faultCommand() *cobra.Command {
 	ready, control, cluster := "", "", ""
@@ -99,7 +95,7 @@ func (a *app) fault(ctx context.Context, args []string, path, control, cluster s
 // faultTarget returns the session that the flags of fault select.
 func (a *app) faultTarget(ctx context.Context, path, control, cluster string) (serve.Ready, error) {
 	if control == "" {
-		ready, err := findSession(ctx, cmp.Or(path, a.env(readyVariable)))
+		ready, err := session.Find(ctx, cmp.Or(path, a.env(session.ReadyVariable)))
 		if err != nil || cluster == "" {
 			return ready, err
 		}
@@ -115,27 +111,4 @@ func (a *app) faultTarget(ctx context.Context, path, control, cluster string) (s
 		return serve.Ready{}, i18n.Errorf("--control needs the session's token in MQSIM_TOKEN")
 	}
 	return serve.Ready{Control: "http://" + address, Token: a.env(tokenVariable)}, nil
-}
-
-// findSession reads a ready file. Without a path it returns the user's newest session that responds.
-func findSession(ctx context.Context, path string) (serve.Ready, error) {
-	if path != "" {
-		ready, err := serve.ReadReady(path)
-		if errors.Is(err, os.ErrNotExist) {
-			err = i18n.Errorf("no cluster is being served: %s does not exist", path)
-		}
-		return ready, err
-	}
-	for _, path := range servedFiles() {
-		ready, err := serve.ReadReady(path)
-		if err == nil {
-			limited, cancel := context.WithTimeout(ctx, 5*time.Second)
-			_, err = ready.Order(limited, serve.Command{})
-			cancel()
-		}
-		if err == nil {
-			return ready, nil
-		}
-	}
-	return serve.Ready{}, i18n.Errorf("no cluster is being served; start one with 'mqsim serve'")
 }

@@ -20,9 +20,11 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/audit"
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/cmd/internal/play"
+	"github.com/mqsim/mqsim/cmd/internal/session"
 	"github.com/mqsim/mqsim/cmd/internal/sweep"
 	"github.com/mqsim/mqsim/gate"
 	"github.com/mqsim/mqsim/internal/auditrecord"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/internal/testutil/repo"
@@ -236,9 +238,7 @@ func (o *judgingOutputs) render(t *testing.T, f *result.File) map[string]string 
 	}
 
 	add("fixture", func(w io.Writer) error {
-		a := &app{}
-		a.err = io.Discard
-		return a.checkClients(&fixture{responses: w, lang: "en"}, f, []*serve.Server{o.server})
+		return session.CheckFixture(w, "en", f, []*serve.Server{o.server}, func(i18n.Text) {})
 	})
 	return texts
 }

@@ -71,11 +71,7 @@ func (a *app) play(c *cobra.Command, args []string, port int, noOpen bool) error
 	s := play.NewServer(engine, l)
 	s.Learner = a.learnerStore()
 	a.orderly.Store(true)
-	url := s.URL()
-	if a.langSet {
-		url += "&lang=" + a.lang.value
-	}
-	url += fragment
+	url := a.withLanguage(s.URL()) + fragment
 	if err := a.tell("%s\nPress Ctrl-C to stop\n", url); err != nil {
 		return err
 	}
@@ -89,6 +85,14 @@ func (a *app) play(c *cobra.Command, args []string, port int, noOpen bool) error
 		return err
 	}
 	return c.Context().Err()
+}
+
+// withLanguage adds the language of --lang to the URL of a page.
+func (a *app) withLanguage(url string) string {
+	if a.langSet {
+		return url + "&lang=" + a.lang.value
+	}
+	return url
 }
 
 // staticPage writes the folder for a web host. What it does meanwhile is told on standard error.

@@ -5,6 +5,7 @@ import (
 
 	"github.com/mqsim/mqsim"
 	"github.com/mqsim/mqsim/cmd/internal/exit"
+	"github.com/mqsim/mqsim/cmd/internal/session"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/serve"
 )
@@ -60,7 +61,7 @@ func (a *app) replay(path string, o *replayOptions) error {
 		a.note("the replay differs from the recorded session (trace hash %s); please report this", p.Recorded)
 	}
 	p.Report.Session = path
-	o.allowed.enforce(p.Report.Results[0], p.Problems())
+	session.Enforce(p.Report.Results[0], p.Problems(), o.allowed)
 	if err := a.write(p.Report, to, o.look(a)); err != nil {
 		return err
 	}

@@ -1,23 +1,18 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"os/signal"
-	"slices"
-	"strings"
-	"sync"
 	"syscall"
 	"time"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
-	"github.com/mqsim/mqsim/cmd/internal/exit"
+	"github.com/mqsim/mqsim/cmd/internal/session"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/serve"
@@ -36,7 +31,6 @@ type serveOptions struct {
 	vhosts  []string
 	defined string // the file of --definitions
 	tls     bool
-	ca      string // the file with the certificate of --tls
 	listen  string
 	port    int // -1: the usual one of each broker
 	ready   string
@@ -47,9 +41,9 @@ type serveOptions struct {
 	seeded  bool     // --seed is given
 	command []string // after --
 
-	addresses addressOptions
-	asFixture bool
-	fixture   *fixture // with asFixture
+	addresses  addressOptions
+	asFixture  bool
+	fixtureOut io.Writer // the original standard output, with asFixture
 
 	faults       string
 	schedule     chaos.Schedule // of faults
@@ -152,16 +146,6 @@ func (a *app) serveCommand() *cobra.Command {
 	return c
 }
 
-// topicFlag gives --topic an error in its own terms.
-type topicFlag struct{ pflag.Value }
-
-func (f topicFlag) Set(text string) error {
-	if f.Value.Set(text) != nil {
-		return i18n.Errorf("expected NAME=PARTITIONS, such as orders=3")
-	}
-	return nil
-}
-
 const clusterSetHelp i18n.Msg = "override a setting, `PATH=VALUE` (repeatable): kafka.version=4.1, kafka.topic.min.insync.replicas=1"
 
 func (a *app) serve(ctx context.Context, args []string, o *serveOptions) error {
@@ -181,7 +165,6 @@ func (a *app) serve(ctx context.Context, args []string, o *serveOptions) error {
 	if err != nil {
 		return err
 	}
-	share(clusters)
 	if err := o.addresses.apply(clusters, a.env(tokenVariable)); err != nil {
 		return err
 	}
@@ -196,330 +179,41 @@ func (a *app) serve(ctx context.Context, args []string, o *serveOptions) error {
 	if (o.runs > 0 || o.schedule != nil) && len(clusters) > 1 {
 		return usage("--runs and --faults need a single cluster, but %d are being served", len(clusters))
 	}
-	out, err := planSessionFiles(files, o.ready, o.record)
-	if err != nil {
-		return &exit.Error{Code: exit.Usage, Err: err}
+	if o.runs > 0 && !allIn(to, session.SummaryFormats...) {
+		return usage("--runs writes only the formats table and junit")
 	}
-	defer out.cleanUp()
-	clusters[0].Record = out.partial
-	if o.tls {
-		if o.ca, err = encrypt(clusters); err != nil {
-			return err
-		}
-		defer os.Remove(o.ca) //nolint:errcheck // it is a temporary file without secrets
-	}
+
+	opt := a.sessionOptions(o)
+	opt.Clusters, opt.Files = clusters, files
+	opt.Printer = &sessionPrinter{a: a, o: o, to: to}
 	if !signal.Ignored(syscall.SIGHUP) { // a closed terminal ends the session as Ctrl-C does
 		var stop context.CancelFunc
 		ctx, stop = signal.NotifyContext(ctx, syscall.SIGHUP)
 		defer stop()
 	}
-	if o.runs > 0 {
-		return a.serveRuns(ctx, clusters[0], to, o)
-	}
-	return a.serveOnce(ctx, clusters, to, out, o)
+	return session.Run(ctx, opt)
 }
 
-// serveOnce serves one session and writes its report.
-func (a *app) serveOnce(ctx context.Context, clusters []serve.Options, to []sink, out *sessionFiles, o *serveOptions) error {
-	servers, err := startAll(clusters)
-	if err != nil {
-		return err
+// sessionOptions translates the flags that do not describe a cluster.
+func (a *app) sessionOptions(o *serveOptions) session.Options {
+	opt := session.Options{
+		TLS: o.tls, ClusterFlags: o.clusterWords,
+		Command: o.command, Fixture: o.asFixture,
+		Faults: o.schedule, Chaos: o.chaos, RandomChaos: o.seeded, Seed: o.seed,
+		Runs: o.runs, Jobs: o.jobs, Timeout: o.timeout,
+		AllowedProblems: o.allowed, ReadyFile: o.ready, Record: o.record,
+		Stdin: os.Stdin, Stdout: a.out, Stderr: a.err, Lang: a.errLang,
 	}
-	defer discardAll(servers)
-	a.orderly.Store(true)
-	a.describe(o, servers...)
-	faults := &sessionFaults{a: a, o: o, servers: servers}
-	application := &application{o: o, servers: servers, output: a.err, lang: a.errLang}
-	failure, err := a.session(ctx, application, faults, out)
-	if err != nil {
-		return err
+	for i := range o.workers {
+		opt.Workers = append(opt.Workers, o.worker(i))
 	}
-	connected := slices.ContainsFunc(servers, func(s *serve.Server) bool {
-		state, _ := s.State() // if the session has failed, stopAll says so
-		return state.Now > 0
-	})
-	uncovered := faults.uncovered()
-	f, err := stopAll(servers)
-	saving := out.saveRecording(servers[0])
-	if err != nil {
-		return errors.Join(err, saving)
+	if len(o.users) > 0 {
+		opt.Login = o.users[0]
 	}
-	f.Session = cmp.Or(o.record, "-")
-	if o.fixture == nil { // a test may end before its clients have finished, so a fixture only warns of the rest
-		for i, s := range servers {
-			o.allowed.enforce(f.Results[i], s.Problems(f.Results[i]))
-		}
+	if o.asFixture {
+		opt.Stdout = o.fixtureOut
+	} else if out, ok := a.out.(*standardOutput); ok {
+		opt.Stdout = out.Writer // the file itself, so that the command can detect a terminal
 	}
-	look := o.look(a)
-	look.Fixture = o.asFixture
-	if err := errors.Join(a.write(f, to, look), saving); err != nil {
-		return err
-	}
-	if o.fixture != nil {
-		return o.fixture.report(f, cmp.Or(commandOutcome(f, servers, true), a.checkClients(o.fixture, f, servers), faults.checkInjected(f)))
-	}
-	if len(o.command) == 0 {
-		return exit.ForResults(f)
-	}
-	failure = cmp.Or(failure, commandOutcome(f, servers, connected), faults.checkInjected(f))
-	if failure == nil {
-		faults.tell(uncovered...)
-	}
-	return application.blame(failure)
-}
-
-// session announces the clusters and serves them until the command exits or a signal arrives. failure is the
-// command's.
-func (a *app) session(ctx context.Context, application *application, faults *sessionFaults, out *sessionFiles) (failure, err error) {
-	servers, o := application.servers, application.o
-	ready := serve.ReadyOf(servers...)
-	ready.CA = o.ca
-	if o.tls && !o.quiet {
-		_, _ = fmt.Fprintf(a.err, "ca: %s\n", o.ca)
-	}
-	if page, err := serve.OpenPage(servers...); err != nil {
-		a.note("the live page is not available: %v", err)
-	} else {
-		defer page.Close()
-		ready.Page = page.URL()
-	}
-	for _, s := range servers {
-		if !o.quiet {
-			_, _ = fmt.Fprintf(a.err, "%s: %s\n", s.Model(), s.Bootstrap())
-		}
-	}
-	if err := faults.apply(); err != nil {
-		return nil, err
-	}
-	if err := out.announce(ready); err != nil {
-		return nil, usage("--ready-file: %w", err)
-	}
-	if url := ready.Page; url != "" && !o.quiet && !o.asFixture { // a fixture shows the log only after the session
-		if a.langSet {
-			url += "&lang=" + a.lang.value
-		}
-		_, _ = fmt.Fprintf(a.err, "page: %s\n", url)
-	}
-	application.ready, application.readyFile = ready, out.own
-	return application.run(ctx, func(ctx context.Context, env []string) (failure, err error) {
-		if len(o.command) > 0 {
-			return a.runChild(ctx, o.command, env)
-		}
-		if o.fixture != nil {
-			return nil, o.fixture.serve(ctx, ready, env)
-		}
-		if !o.quiet {
-			a.note("the clock starts when the first client connects; inject faults on the page or with 'mqsim fault kill HOST'; Ctrl-C prints the report")
-		}
-		<-ctx.Done()
-		return nil, nil
-	})
-}
-
-// describe says what is simulated.
-func (a *app) describe(o *serveOptions, servers ...*serve.Server) {
-	for _, s := range servers {
-		if !o.quiet {
-			a.log("mqsim: %s", s.Describe())
-		}
-	}
-}
-
-// encrypt gives the clusters one certificate, and returns the name of a temporary file with its authority.
-func encrypt(clusters []serve.Options) (string, error) {
-	certificate, err := serve.NewCertificate(clusters[0].Host())
-	if err != nil {
-		return "", err
-	}
-	for i := range clusters {
-		clusters[i].TLS = certificate
-	}
-	f, err := os.CreateTemp("", "mqsim-ca-*.pem")
-	if err != nil {
-		return "", err
-	}
-	_, err = f.Write(certificate.Authority)
-	if err = errors.Join(err, f.Close()); err != nil {
-		return "", errors.Join(err, os.Remove(f.Name()))
-	}
-	return f.Name(), nil
-}
-
-// logins reads the arguments of --user.
-func logins(args []string) (users map[string]string, err error) {
-	for _, arg := range args {
-		name, password, _ := strings.Cut(arg, ":")
-		if name == "" || password == "" {
-			return nil, usage("--user %s: expected NAME:PASSWORD", name)
-		}
-		if users == nil {
-			users = map[string]string{}
-		}
-		users[name] = password
-	}
-	return users, nil
-}
-
-// share leaves users, virtual hosts and definitions to those of several clusters that have them.
-func share(clusters []serve.Options) {
-	rabbit := slices.ContainsFunc(clusters, func(c serve.Options) bool { return c.Model == "rabbitmq" })
-	for i := range clusters {
-		c := &clusters[i]
-		if rabbit && c.Model != "rabbitmq" {
-			c.VHosts, c.Definitions, c.DefinitionsFile = nil, "", ""
-		}
-		if len(clusters) > 1 && c.Model == "rocketmq" {
-			c.Users = nil
-		}
-	}
-}
-
-// startAll starts clusters, each in a world of its own. A port that was asked for is that of the first one's first server.
-func startAll(clusters []serve.Options) (servers []*serve.Server, err error) {
-	for i, opt := range clusters {
-		if i > 0 && opt.Port > 0 && opt.Port == clusters[0].Port {
-			for _, s := range servers {
-				opt.Port += len(s.Ready().Brokers)
-			}
-		}
-		if opt.AdvertisedPort > 0 {
-			opt.AdvertisedPort += opt.Port - clusters[0].Port
-		}
-		s, err := serve.Start(opt)
-		if err != nil {
-			discardAll(servers)
-			return nil, err
-		}
-		servers = append(servers, s)
-	}
-	return servers, nil
-}
-
-func discardAll(servers []*serve.Server) {
-	for _, s := range servers {
-		s.Discard()
-	}
-}
-
-// stopAll ends the sessions with one report.
-func stopAll(servers []*serve.Server) (*result.File, error) {
-	var all *result.File
-	var errs []error
-	for _, s := range servers {
-		f, err := s.Stop()
-		switch {
-		case err != nil:
-			errs = append(errs, err)
-		case all == nil:
-			all = f
-		default:
-			all.Results = append(all.Results, f.Results...)
-		}
-	}
-	return all, errors.Join(errs...)
-}
-
-// served is what to serve: systems of a scenario, or healthy clusters.
-func (a *app) served(args []string, o *serveOptions) ([]serve.Options, error) {
-	var mu sync.Mutex // the log has several writers
-	users, err := logins(o.users)
-	if err != nil {
-		return nil, err
-	}
-	common := serve.Options{Users: users, VHosts: o.vhosts, Set: o.sets, Topics: o.topics, Seed: o.seed, IP: o.listen, Port: o.port, Lang: a.errLang,
-		MaxBytes: int64(o.memory) << 20}
-	common.Workers, common.AllowLoss = o.workerNames(), o.allowLoss
-	if o.defined != "" {
-		f, err := readInput(o.defined)
-		if err != nil {
-			return nil, usage("--definitions: %w", err)
-		}
-		common.Definitions, common.DefinitionsFile = string(f.Data), f.Name
-	}
-	common.Log = func(line string) {
-		mu.Lock()
-		defer mu.Unlock()
-		if !o.quiet {
-			a.log("mqsim: note: %s", line)
-		}
-	}
-	switch {
-	case o.port < -1 || o.port > 65535:
-		return nil, usage("--port %d is not a valid port", o.port)
-	case o.memory < 1:
-		return nil, usage("--memory %d: must be at least 1", o.memory)
-	case o.chaos < 0 || o.chaos > 24*time.Hour:
-		return nil, usage("--chaos=%s: expected a duration between 0 and 24h", o.chaos)
-	case len(args) == 0 && len(o.systems) > 0:
-		return nil, usage("--systems requires a scenario, but none is given")
-	case len(args) == 0 && a.caseName != "":
-		return nil, usage(caseWithoutScenario)
-	case len(args) > 0 && len(o.servers) > 0:
-		return nil, usage("a scenario defines its own servers: omit --kafka, --rocketmq and --rabbitmq, or change the number with --set")
-	case len(args) == 0:
-		return a.healthy(common, o)
-	}
-	return a.staged(args[0], common, o)
-}
-
-// healthy are clusters without faults. Settings go to the clusters that they are for.
-func (a *app) healthy(common serve.Options, o *serveOptions) (all []serve.Options, err error) {
-	if len(o.servers) == 0 {
-		three := 3
-		o.servers["kafka"] = &three
-	}
-	for _, model := range serve.Models() {
-		if n := o.servers[model]; n != nil {
-			opt := common
-			opt.Model, opt.Brokers = model, *n
-			if model == "rabbitmq" && len(o.servers) > 1 {
-				opt.Topics = nil
-			}
-			opt.Set = slices.DeleteFunc(slices.Clone(o.sets), func(set string) bool {
-				other, _, _ := strings.Cut(set, ".")
-				return other != model && o.servers[other] != nil
-			})
-			if o.asFixture {
-				opt.Set = withFixtureVersion(model, opt.Set)
-			}
-			if opt.Port < 0 {
-				opt.Port = serve.UsualPort(model)
-			}
-			all = append(all, opt)
-		}
-	}
-	return all, nil
-}
-
-// staged are systems of a scenario: those named, else the first one that can be served, of Kafka if there is any.
-func (a *app) staged(name string, common serve.Options, o *serveOptions) (all []serve.Options, err error) {
-	sc, entry, err := a.openOne(name, serve.ModelSettings(o.sets), o.systems...)
-	if err != nil {
-		return nil, err
-	}
-	if _, err := keepSystems(o.systems, [][]string{sc.Names()}); err != nil {
-		return nil, err
-	}
-	common.File, common.Text = entry.File, string(entry.Data)
-	for _, model := range serve.Models() {
-		for _, sys := range sc.Systems {
-			switch {
-			case sys.Model != model || (len(o.systems) > 0 && !slices.Contains(o.systems, sys.Name)):
-			case len(o.systems) == 0 && len(all) > 0:
-			case len(all) > 0 && all[len(all)-1].Model == model:
-				return nil, usage("%s and %s are both %s: only one of them can be served", all[len(all)-1].System, sys.Name, model)
-			default:
-				opt := common
-				opt.System, opt.Model = sys.Name, model
-				if opt.Port < 0 {
-					opt.Port = serve.UsualPort(model)
-				}
-				all = append(all, opt)
-			}
-		}
-	}
-	if len(all) == 0 {
-		return nil, usage("%s has no system that can be served (%s)", name, strings.Join(serve.Models(), ", "))
-	}
-	return all, nil
+	return opt
 }

@@ -25,7 +25,7 @@ func (o *addressOptions) register(a *app, fs *pflag.FlagSet) {
 	fs.StringVar(&o.control, "control", "", a.say("accept faults at `[ADDRESS:]PORT` instead of a free local port; MQSIM_TOKEN sets the token"))
 }
 
-// apply gives the clusters their addresses. Each has a control port of its own; startAll spreads the advertised ports.
+// apply gives the clusters their addresses. Each has a control port of its own; the session spreads the advertised ports.
 func (o *addressOptions) apply(clusters []serve.Options, token string) error {
 	var problems []error
 	host, port, ok := splitAddress(o.advertise)

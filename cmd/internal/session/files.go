@@ -1,4 +1,4 @@
-package cli
+package session
 
 import (
 	"cmp"
@@ -8,7 +8,6 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
@@ -16,8 +15,8 @@ import (
 	"github.com/mqsim/mqsim/serve"
 )
 
-// sessionFiles are the files that a session of serve writes besides its report.
-type sessionFiles struct {
+// files are the files that a session writes besides its report.
+type files struct {
 	ready   *outfile.File // --ready-file
 	own     string        // the ready file by which 'mqsim fault' finds this process
 	record  *outfile.File // --record
@@ -26,9 +25,9 @@ type sessionFiles struct {
 	written []string      // ready files
 }
 
-// planSessionFiles checks the outputs as all others are checked, and creates the partial recording.
-func planSessionFiles(plan *outfile.Plan, ready, record string) (f *sessionFiles, err error) {
-	f = &sessionFiles{}
+// planFiles checks the outputs as all others are checked, and creates the partial recording.
+func planFiles(plan *outfile.Plan, ready, record string) (f *files, err error) {
+	f = &files{}
 	if ready != "" {
 		if f.ready, err = plan.File("--ready-file", ready, "ready file"); err != nil {
 			return nil, err
@@ -62,7 +61,7 @@ func isStream(name string) bool {
 }
 
 // announce writes the ready files.
-func (f *sessionFiles) announce(ready serve.Ready) error {
+func (f *files) announce(ready serve.Ready) error {
 	dir := servedDir()
 	if dir == "" || os.MkdirAll(dir, 0o700) != nil {
 		dir = os.TempDir()
@@ -87,7 +86,7 @@ func (f *sessionFiles) announce(ready serve.Ready) error {
 }
 
 // saveRecording replaces the file of --record by the whole recording. If that fails, the old file stays.
-func (f *sessionFiles) saveRecording(s *serve.Server) error {
+func (f *files) saveRecording(s *serve.Server) error {
 	if f.record == nil {
 		return nil
 	}
@@ -104,7 +103,7 @@ func (f *sessionFiles) saveRecording(s *serve.Server) error {
 }
 
 // cleanUp removes the ready files of this process and the partial recording.
-func (f *sessionFiles) cleanUp() {
+func (f *files) cleanUp() {
 	for _, path := range f.written {
 		if r, err := serve.ReadReady(path); err == nil && r.PID == os.Getpid() {
 			_ = os.Remove(path) // 'mqsim fault' copes with a stale one
@@ -116,28 +115,4 @@ func (f *sessionFiles) cleanUp() {
 			_ = os.Remove(f.partial.Name())
 		}
 	}
-}
-
-// servedDir returns the directory with a ready file for each of the user's sessions, or "" if there is none.
-func servedDir() string {
-	dir, err := os.UserCacheDir()
-	if err != nil {
-		return ""
-	}
-	return filepath.Join(dir, "mqsim")
-}
-
-// servedFiles returns the ready files of the user's sessions, the newest first.
-func servedFiles() []string {
-	entries, _ := os.ReadDir(servedDir()) // without the directory there are none
-	started := map[string]int64{}
-	var paths []string
-	for _, e := range entries {
-		if info, err := e.Info(); err == nil && strings.HasPrefix(e.Name(), "served") {
-			path := filepath.Join(servedDir(), e.Name())
-			paths, started[path] = append(paths, path), info.ModTime().UnixNano()
-		}
-	}
-	slices.SortFunc(paths, func(a, b string) int { return cmp.Compare(started[b], started[a]) })
-	return paths
 }

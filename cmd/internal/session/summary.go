@@ -1,8 +1,8 @@
-package cli
+package session
 
 import (
-	"bytes"
 	"fmt"
+	"io"
 	"maps"
 	"slices"
 	"strings"
@@ -10,12 +10,16 @@ import (
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/junit"
 	"github.com/mqsim/mqsim/internal/base/shell"
+	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/serve/chaos"
 )
 
+// SummaryFormats are the formats of Runs.Write.
+var SummaryFormats = []string{"table", "junit"}
+
 // count counts the runs with faults by their outcome.
-func (c *chaosRuns) count() (passed, failed, skipped int) {
+func (c *Runs) count() (passed, failed, skipped int) {
 	for _, r := range c.runs {
 		switch {
 		case r.number == 0:
@@ -44,23 +48,16 @@ func (r *chaosRun) headline() i18n.Text {
 	return i18n.Textf("%s passed", r.name())
 }
 
-// write writes the summary of all runs to each output.
-func (c *chaosRuns) write(to []sink) error {
-	for _, s := range to {
-		var b bytes.Buffer
-		if lang := c.a.wordsOf(s); s.format == "table" {
-			b.WriteString(c.summary(lang))
-		} else if err := c.junit(lang).Write(&b); err != nil {
-			return err
-		}
-		if err := c.a.put(s, b.Bytes()); err != nil {
-			return err
-		}
+// Write writes the summary of all runs in one of SummaryFormats.
+func (c *Runs) Write(w io.Writer, format string, look report.Options) error {
+	if format == "junit" {
+		return c.junit(look.Lang).Write(w)
 	}
-	return nil
+	_, err := io.WriteString(w, c.summary(look.Lang))
+	return err
 }
 
-func (c *chaosRuns) summary(lang string) string {
+func (c *Runs) summary(lang string) string {
 	var problems strings.Builder
 	observed := map[int]chaos.Observation{}
 	for _, r := range c.runs {
@@ -74,7 +71,7 @@ func (c *chaosRuns) summary(lang string) string {
 		}
 	}
 	passed, failed, skipped := c.count()
-	text := "mqsim serve: " + i18n.Sprintf(lang, "%d of %d runs with faults passed, %d failed, %d skipped", passed, c.o.runs, failed, skipped) + "\n"
+	text := "mqsim serve: " + i18n.Sprintf(lang, "%d of %d runs with faults passed, %d failed, %d skipped", passed, c.o.Runs, failed, skipped) + "\n"
 	if len(observed) > 0 {
 		for _, line := range append(c.campaign.Coverage(observed), chaos.Crashes(c.o.workerNames(), slices.Collect(maps.Values(observed)))...) {
 			text += "  " + line.In(lang) + "\n"
@@ -84,7 +81,7 @@ func (c *chaosRuns) summary(lang string) string {
 }
 
 // details returns the output of the command and the workers, the cluster's timeline, and the command line that repeats a run.
-func (c *chaosRuns) details(r *chaosRun, lang string) string {
+func (c *Runs) details(r *chaosRun, lang string) string {
 	var b, timeline strings.Builder
 	section := func(title i18n.Msg, text string) {
 		if text != "" {
@@ -108,10 +105,10 @@ func (c *chaosRuns) details(r *chaosRun, lang string) string {
 	return b.String()
 }
 
-func (c *chaosRuns) junit(lang string) *junit.Suites {
+func (c *Runs) junit(lang string) *junit.Suites {
 	suite := junit.Suite{Name: "serve"}
 	for _, r := range c.runs {
-		one := junit.Case{Class: "serve." + c.cluster.Model, Name: r.name().En, Time: fmt.Sprintf("%.3f", r.took.Seconds())}
+		one := junit.Case{Class: "serve." + c.o.Clusters[0].Model, Name: r.name().En, Time: fmt.Sprintf("%.3f", r.took.Seconds())}
 		problem := &junit.Problem{Message: r.headline().In(lang), Text: c.details(r, lang)}
 		if r.failure != nil {
 			one.Failure = problem

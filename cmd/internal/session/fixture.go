@@ -1,4 +1,4 @@
-package cli
+package session
 
 import (
 	"bufio"
@@ -7,7 +7,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strings"
 	"time"
@@ -28,20 +27,6 @@ type fixture struct {
 	requests  io.Reader
 	responses io.Writer
 	lang      string
-}
-
-// attachFixture gives standard input and output to the framework of --fixture. What is meant for people then goes to
-// standard error.
-func (a *app) attachFixture(o *serveOptions) error {
-	switch {
-	case !o.asFixture:
-		return nil
-	case len(o.command) > 0:
-		return usage("--fixture and a command after -- cannot be combined")
-	}
-	o.fixture = &fixture{requests: os.Stdin, responses: a.out, lang: a.errLang}
-	a.out, a.outWidth = a.err, 0
-	return nil
 }
 
 // withFixtureVersion returns the settings of a healthy cluster, with the version of fixtures if they have none.
@@ -90,10 +75,10 @@ func (f *fixture) read(ctx context.Context, stop func(), requests chan<- string)
 	}
 }
 
-// checkClients returns an error if faults hit a cluster to which no client connected. A test need not use its fixture,
-// so without faults that is only a warning, as is whatever keeps a report from being all clear. The report has a result
-// for each server.
-func (a *app) checkClients(f *fixture, file *result.File, servers []*serve.Server) (failure error) {
+// CheckFixture sends a fixture its warnings, and returns an error if faults hit a cluster to which no client connected. A test
+// need not use its fixture, so without faults that is only a warning and a note. Whatever keeps a report from being all clear
+// is a warning too. The report has a result for each server.
+func CheckFixture(responses io.Writer, lang string, file *result.File, servers []*serve.Server, note func(i18n.Text)) (failure error) {
 	for i, s := range servers {
 		r := file.Results[i]
 		warnings := result.TextsOf(s.Problems(r))
@@ -103,11 +88,11 @@ func (a *app) checkClients(f *fixture, file *result.File, servers []*serve.Serve
 		case len(r.Faults)+len(r.Operations) > 0:
 			failure = exit.Errorf(exit.Nothing, "nothing was tested: faults were injected, but %s", unused)
 		default:
-			a.note("%s", unused)
+			note(unused)
 			warnings = append(warnings, unused)
 		}
 		for _, w := range warnings {
-			_, _ = fmt.Fprintln(f.responses, "warning", result.Plain(w.In(f.lang))) // the report follows, and fails if this does
+			_, _ = fmt.Fprintln(responses, "warning", result.Plain(w.In(lang))) // the report follows, and fails if this does
 		}
 	}
 	return failure

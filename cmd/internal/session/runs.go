@@ -1,4 +1,4 @@
-package cli
+package session
 
 import (
 	"bytes"
@@ -9,78 +9,16 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
-	"strings"
 	"sync"
 	"time"
 
-	"github.com/spf13/pflag"
-
 	"github.com/mqsim/mqsim/cmd/internal/exit"
-	"github.com/mqsim/mqsim/internal/base/credential"
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/base/shell"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/serve"
 	"github.com/mqsim/mqsim/serve/chaos"
 	"github.com/mqsim/mqsim/serve/gateway"
 )
-
-const maxChaosRuns = 100_000
-
-// checkChaosFlags checks --faults, --runs and the flags that go with them.
-func (o *serveOptions) checkChaosFlags(fs *pflag.FlagSet) (err error) {
-	if fs.Changed("faults") {
-		if o.chaos != 0 {
-			return usage("--faults and --chaos cannot be combined")
-		}
-		if o.schedule, err = chaos.Parse(o.faults); err != nil {
-			return usage("--faults: %w", err)
-		}
-	}
-	switch {
-	case !fs.Changed("runs") && (fs.Changed("jobs") || fs.Changed("timeout")):
-		return usage("--jobs and --timeout require --runs")
-	case !fs.Changed("runs"):
-	case o.chaos == 0 || len(o.command) == 0:
-		return usage("--runs requires --chaos and a command after --")
-	case o.runs < 1 || o.runs > maxChaosRuns:
-		return usage("--runs %d: expected 1 to %d", o.runs, maxChaosRuns)
-	case o.jobs < 1 || o.timeout <= 0:
-		return usage("--jobs and --timeout must be positive")
-	case o.record != "" || o.ready != "" || (o.port != 0 && o.jobs > 1):
-		return usage("each run has a cluster of its own, so --runs excludes --record and --ready-file, and --jobs excludes --port")
-	case o.addresses.control != "" && o.jobs > 1:
-		return usage("each run has a control endpoint of its own, so --jobs excludes --control")
-	}
-	return nil
-}
-
-// clusterWords returns the arguments that describe the cluster, quoted for a shell. Reports print them, so they have no passwords.
-func clusterWords(fs *pflag.FlagSet, args []string) (words []string) {
-	for _, arg := range args {
-		words = append(words, shell.Word(arg))
-	}
-	for _, name := range append(serve.Models(), "case", "systems", "topic", "set", "user", "vhost", "definitions", "tls", "listen", "port", "memory",
-		"allow-loss", "allow-problem", "worker", "advertise", "control") {
-		f := fs.Lookup(name)
-		if !f.Changed {
-			continue
-		}
-		values := []string{f.Value.String()}
-		if list, ok := f.Value.(pflag.SliceValue); ok {
-			values = list.GetSlice()
-		} else if name == "topic" {
-			values[0] = strings.Trim(values[0], "[]")
-		}
-		for _, value := range values {
-			if user, _, _ := strings.Cut(value, ":"); name == "user" {
-				value = user + ":" + credential.Redacted
-			}
-			words = append(words, "--"+name+"="+shell.Word(value))
-		}
-	}
-	return words
-}
 
 // chaosRun is one execution of the command with a cluster of its own. Run 0 has no faults.
 type chaosRun struct {
@@ -101,23 +39,19 @@ type chaosRun struct {
 	workerOutput string
 }
 
-// chaosRuns carries out 'serve --chaos --runs'.
-type chaosRuns struct {
-	a        *app
-	o        *serveOptions
-	cluster  serve.Options
+// Runs are the executions of a command under many schedules of faults.
+type Runs struct {
+	o        *Options
+	ca       string          // the file with the authority of Options.TLS
 	campaign *chaos.Campaign // nil until run 0 has ended
 	baseline chaos.Baseline  // of run 0
 	runs     []*chaosRun
 }
 
-func (a *app) serveRuns(ctx context.Context, cluster serve.Options, to []sink, o *serveOptions) error {
-	if slices.ContainsFunc(to, func(s sink) bool { return s.format != "table" && s.format != "junit" }) {
-		return usage("--runs writes only the formats table and junit")
-	}
-	a.orderly.Store(true)
-	calm := &chaosRun{seed: o.seed, target: i18n.T("no faults")}
-	c := &chaosRuns{a: a, o: o, cluster: cluster, runs: []*chaosRun{calm}}
+// runMany carries out 'serve --chaos --runs'.
+func runMany(ctx context.Context, o *Options, ca string) error {
+	calm := &chaosRun{seed: o.Seed, target: i18n.T("no faults")}
+	c := &Runs{o: o, ca: ca, runs: []*chaosRun{calm}}
 	if err := c.execute(ctx, calm); err != nil {
 		return err
 	}
@@ -127,7 +61,7 @@ func (a *app) serveRuns(ctx context.Context, cluster serve.Options, to []sink, o
 		err = c.explore(ctx)
 	}
 	c.runs = slices.DeleteFunc(c.runs, func(r *chaosRun) bool { return !r.done })
-	if err := errors.Join(err, c.write(to)); err != nil {
+	if err := errors.Join(err, o.Printer.Summary(c)); err != nil {
 		return err
 	}
 	switch passed, failed, _ := c.count(); {
@@ -144,10 +78,10 @@ func (a *app) serveRuns(ctx context.Context, cluster serve.Options, to []sink, o
 }
 
 // explore executes the runs with faults, --jobs at a time. It stops at the first error of mqsim itself.
-func (c *chaosRuns) explore(ctx context.Context) (err error) {
-	queue := make(chan *chaosRun, c.o.runs)
-	for n := 1; n <= c.o.runs; n++ {
-		r := &chaosRun{number: n, seed: c.o.seed + uint64(n-1), target: c.campaign.Title(n)}
+func (c *Runs) explore(ctx context.Context) (err error) {
+	queue := make(chan *chaosRun, c.o.Runs)
+	for n := 1; n <= c.o.Runs; n++ {
+		r := &chaosRun{number: n, seed: c.o.Seed + uint64(n-1), target: c.campaign.Title(n)}
 		if r.schedule, err = c.campaign.Schedule(n, r.seed); err != nil {
 			return err
 		}
@@ -159,7 +93,7 @@ func (c *chaosRuns) explore(ctx context.Context) (err error) {
 	defer cancel()
 	var workers sync.WaitGroup
 	var mu sync.Mutex
-	for range min(c.o.jobs, c.o.runs) {
+	for range min(c.o.Jobs, c.o.Runs) {
 		workers.Go(func() {
 			for r := <-queue; r != nil && ctx.Err() == nil; r = <-queue {
 				problem := c.execute(ctx, r)
@@ -176,15 +110,15 @@ func (c *chaosRuns) explore(ctx context.Context) (err error) {
 	return err
 }
 
-func (c *chaosRuns) progress(r *chaosRun) {
-	if r.done && !c.o.quiet {
-		c.a.log("%s", r.headline())
+func (c *Runs) progress(r *chaosRun) {
+	if r.done {
+		c.o.Printer.Progress(r.headline())
 	}
 }
 
 // execute starts a cluster, runs the command and checks the session. An interrupted run is not done.
-func (c *chaosRuns) execute(ctx context.Context, r *chaosRun) error {
-	opt := c.cluster
+func (c *Runs) execute(ctx context.Context, r *chaosRun) error {
+	opt := c.o.Clusters[0]
 	opt.Seed = r.seed
 	if r.number > 0 {
 		opt.Log = nil // run 0 has shown which requests are refused
@@ -195,12 +129,12 @@ func (c *chaosRuns) execute(ctx context.Context, r *chaosRun) error {
 	}
 	defer server.Discard()
 	if r.number == 0 {
-		c.a.describe(c.o, server)
+		c.o.Printer.Started(server)
 	}
 	if err := r.schedule.Apply(server); err != nil {
 		return err
 	}
-	application := &application{o: c.o, servers: []*serve.Server{server}, env: []string{"MQSIM_RUN=" + strconv.Itoa(r.number)}, lang: c.a.errLang}
+	application := &application{o: c.o, servers: []*serve.Server{server}, env: []string{"MQSIM_RUN=" + strconv.Itoa(r.number)}}
 	if err := c.runCommand(ctx, application, r); err != nil || ctx.Err() != nil {
 		return err
 	}
@@ -225,7 +159,7 @@ func (c *chaosRuns) execute(ctx context.Context, r *chaosRun) error {
 }
 
 // aim makes the campaign from the run without faults.
-func (c *chaosRuns) aim(server *serve.Server, calm *chaosRun) error {
+func (c *Runs) aim(server *serve.Server, calm *chaosRun) error {
 	g, err := chaos.For(server)
 	if err != nil {
 		return err
@@ -268,12 +202,13 @@ func (r *chaosRun) decide(server *serve.Server, f *result.File, baseline chaos.B
 		r.skipped = i18n.T("the command exited before any fault was injected")
 	}
 	if r.failure == nil {
-		r.output, r.workerOutput, r.timeline = "", "", nil
+		r.output, r.workerOutput = "", ""
+		r.timeline = nil
 	}
 }
 
 // runCommand runs the workers and the command, until that exits or its time is up.
-func (c *chaosRuns) runCommand(ctx context.Context, application *application, r *chaosRun) error {
+func (c *Runs) runCommand(ctx context.Context, application *application, r *chaosRun) error {
 	server := application.servers[0]
 	dir, err := os.MkdirTemp("", "mqsim-run-*")
 	if err != nil {
@@ -281,17 +216,19 @@ func (c *chaosRuns) runCommand(ctx context.Context, application *application, r 
 	}
 	defer os.RemoveAll(dir) //nolint:errcheck // its token ends with the session
 	ready, readyFile := server.Ready(), filepath.Join(dir, "ready.json")
-	ready.CA = c.o.ca
+	ready.CA = c.ca
 	if err := ready.Write(readyFile); err != nil {
 		return err
 	}
-	output, workerOutput, began := &tailBuffer{}, &tailBuffer{}, time.Now()
-	application.ready, application.readyFile, application.output = ready, readyFile, workerOutput
+	output, workerOutput := &tailBuffer{}, &tailBuffer{}
+	application.ready, application.readyFile = ready, readyFile
+	application.output = workerOutput
+	began := time.Now()
 	r.failure, err = application.run(ctx, func(ctx context.Context, env []string) (failure, err error) {
 		ctx, cancel := context.WithCancelCause(ctx)
 		defer cancel(nil)
 		go c.limitTime(ctx, server, r.schedule, cancel)
-		child := childCommand(ctx, c.o.command, env)
+		child := childCommand(ctx, c.o.Command, env)
 		defer ownProcessGroup(child)()
 		child.Stdout, child.Stderr = output, output
 		if failure, err = awaitChild(ctx, child); ctx.Err() != nil {
@@ -299,7 +236,8 @@ func (c *chaosRuns) runCommand(ctx context.Context, application *application, r 
 		}
 		return failure, err
 	})
-	r.output, r.workerOutput, r.took = output.String(), workerOutput.String(), time.Since(began)
+	r.took = time.Since(began)
+	r.output, r.workerOutput = output.String(), workerOutput.String()
 	return err
 }
 
@@ -307,15 +245,15 @@ func (c *chaosRuns) runCommand(ctx context.Context, application *application, r 
 const startUpLimit = 10 * time.Minute
 
 // limitTime calls late when the command's time is up. --timeout counts from the end of its start-up.
-func (c *chaosRuns) limitTime(ctx context.Context, server *serve.Server, schedule chaos.Schedule, late func(error)) {
-	limit := max(startUpLimit, c.o.timeout)
+func (c *Runs) limitTime(ctx context.Context, server *serve.Server, schedule chaos.Schedule, late func(error)) {
+	limit := max(startUpLimit, c.o.Timeout)
 	for deadline := time.Now().Add(limit); !hasStartedUp(server) && sleep(ctx, pollInterval); {
 		if time.Now().After(deadline) {
-			late(i18n.Errorf("%s did not use the cluster within %s", c.o.command[0], limit))
+			late(i18n.Errorf("%s did not use the cluster within %s", c.o.Command[0], limit))
 			return
 		}
 	}
-	schedule.AfterEnd(ctx, server, c.o.timeout, func() { late(i18n.Errorf("%s did not exit within --timeout %s", c.o.command[0], c.o.timeout)) })
+	schedule.AfterEnd(ctx, server, c.o.Timeout, func() { late(i18n.Errorf("%s did not exit within --timeout %s", c.o.Command[0], c.o.Timeout)) })
 }
 
 // hasStartedUp reports whether the command has connected. It may also talk only to workers, so their first write counts too.

@@ -1,11 +1,9 @@
-package cli
+package session
 
 import (
 	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/spf13/cobra"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/checker/impact"
@@ -14,22 +12,13 @@ import (
 
 // This file lets the problems of a served session fail it. A session has no expectations, so flags say which ones are intended.
 
-const allowLossHelp i18n.Msg = "do not fail if the topics or queues `A,B` lose messages; * matches any text (repeatable)"
-
-// allowedProblems is the value of --allow-problem.
-type allowedProblems []string
-
-func (p *allowedProblems) register(a *app, c *cobra.Command) {
-	c.Flags().Var(p, "allow-problem", a.say("do not fail on problems of these `KINDS`: %s", strings.Join(listAllowableKinds(), ", ")))
-	mustComplete(c, "allow-problem", listAllowableKinds())
-}
-
 // concernsMessages reports whether --allow-loss accepts a kind of problem, for the topics and queues that it names.
 func concernsMessages(kind result.ObjectionKind) bool {
 	return kind == impact.Missed || impact.FindGround(kind).Figure.Harm != ""
 }
 
-func listAllowableKinds() (kinds []string) {
+// AllowableProblems returns the kinds of problems that --allow-problem accepts.
+func AllowableProblems() (kinds []string) {
 	for _, g := range impact.Grounds {
 		if !concernsMessages(g.Kind) {
 			kinds = append(kinds, string(g.Kind))
@@ -38,25 +27,12 @@ func listAllowableKinds() (kinds []string) {
 	return kinds
 }
 
-func (p *allowedProblems) Set(list string) error {
-	for kind := range strings.SplitSeq(list, ",") {
-		if !slices.Contains(listAllowableKinds(), kind) {
-			return i18n.Errorf("expected one of %s; --allow-loss accepts problems with messages", strings.Join(listAllowableKinds(), ", "))
-		}
-		*p = append(*p, kind)
-	}
-	return nil
-}
-
-func (p *allowedProblems) String() string { return strings.Join(*p, ",") }
-func (p *allowedProblems) Type() string   { return "KINDS" }
-
-// enforce fails a session's result if it has a problem that is not allowed. The check that it adds shows that in every format.
-func (p allowedProblems) enforce(r *result.Result, problems []result.Objection) {
+// Enforce fails a session's result if it has a problem that is not allowed. The check that it adds shows that in every format.
+func Enforce(r *result.Result, problems []result.Objection, allowed []string) {
 	var found i18n.Text
 	var flags []string
 	for _, o := range problems {
-		if !slices.Contains(p, string(o.Kind)) {
+		if !slices.Contains(allowed, string(o.Kind)) {
 			found = i18n.Chain("%s; %s", found, o.Text)
 			flags = append(flags, spellAllowance(o.Kind))
 		}

@@ -1,4 +1,4 @@
-package cli
+package session
 
 import (
 	"bufio"
@@ -11,6 +11,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/proctree"
 	"github.com/mqsim/mqsim/serve"
@@ -23,13 +24,19 @@ const (
 	pollInterval = 100 * time.Millisecond // between two questions to a cluster
 )
 
-// worker is the supervisor of a --worker. It implements serve.Process.
-type worker struct {
-	name, command string
-	env           []string
-	servers       []*serve.Server
-	output        *sharedOutput
-	lang          string
+// Worker is a process of the application that runs beside the command. Faults that name it kill, stop or pause it.
+type Worker struct {
+	Name    string
+	Command string // for the shell
+}
+
+// supervisor starts and restarts a worker. It implements serve.Process.
+type supervisor struct {
+	Worker
+	env     []string
+	servers []*serve.Server
+	output  *sharedOutput
+	lang    string
 
 	mu      sync.Mutex
 	current *incarnation // nil before the first start
@@ -45,20 +52,20 @@ type incarnation struct {
 	ended    chan struct{}
 	code     int    // set before ended is closed
 	lastLine string // of its output; set before ended is closed
-	faulted  bool   // a fault has killed or stopped it; guarded by the worker's mutex
+	faulted  bool   // a fault has killed or stopped it; guarded by the supervisor's mutex
 }
 
 // supervise runs the worker until ctx ends. It is restarted after a fault, and if it exits with another code than 0.
-func (w *worker) supervise(ctx context.Context) error {
+func (w *supervisor) supervise(ctx context.Context) error {
 	for _, s := range w.servers {
-		if err := s.Supervise(w.name, w); err != nil {
+		if err := s.Supervise(w.Name, w); err != nil {
 			return err
 		}
 	}
 	for first := true; w.awaitRelease(ctx); first = false {
 		in, err := w.start()
 		if err != nil {
-			return usage("cannot run the worker %s: %w", w.name, err)
+			return exit.Errorf(exit.Usage, "cannot run the worker %s: %w", w.Name, err)
 		}
 		select {
 		case <-ctx.Done():
@@ -69,13 +76,13 @@ func (w *worker) supervise(ctx context.Context) error {
 		switch {
 		case w.wasFaulted(in):
 		case first && proctree.NotRunnable(in.code):
-			return usage("cannot run the worker %s: its shell exited with code %d; check the command %q", w.name, in.code, w.command)
+			return exit.Errorf(exit.Usage, "cannot run the worker %s: its shell exited with code %d; check the command %q", w.Name, in.code, w.Command)
 		case in.code == 0:
-			w.note(i18n.Textf("the worker %s exited with code 0 and is not restarted", w.name))
+			w.note(i18n.Textf("the worker %s exited with code 0 and is not restarted", w.Name))
 			return nil
 		default:
 			w.failures, w.lastFailure = w.failures+1, in
-			w.note(i18n.Textf("the worker %s exited with code %d and is restarted", w.name, in.code))
+			w.note(i18n.Textf("the worker %s exited with code %d and is restarted", w.Name, in.code))
 		}
 		sleep(ctx, restartDelay)
 	}
@@ -84,17 +91,17 @@ func (w *worker) supervise(ctx context.Context) error {
 
 // failedStart describes a worker that has exited with errors and never connected. It is zero for any other. supervise
 // must have returned.
-func (w *worker) failedStart() i18n.Text {
+func (w *supervisor) failedStart() i18n.Text {
 	connected := func(s *serve.Server) bool {
 		usage, err := s.Usage()
-		_, ok := usage.Clients[w.name]
+		_, ok := usage.Clients[w.Name]
 		return ok || err != nil // a session that has failed cannot tell
 	}
 	if w.failures == 0 || slices.ContainsFunc(w.servers, connected) {
 		return i18n.Text{}
 	}
 	text := i18n.Pluralf(w.failures, "the worker %s never connected and exited %d time, with code %d",
-		"the worker %s never connected and exited %d times, last with code %d", w.name, w.failures, w.lastFailure.code)
+		"the worker %s never connected and exited %d times, last with code %d", w.Name, w.failures, w.lastFailure.code)
 	if line := w.lastFailure.lastLine; line != "" {
 		text = i18n.Textf("%s (its last output: %s)", text, fmt.Sprintf("%.300s", line))
 	}
@@ -102,19 +109,19 @@ func (w *worker) failedStart() i18n.Text {
 }
 
 // awaitRelease waits until no fault holds the worker down. It reports false if ctx has ended.
-func (w *worker) awaitRelease(ctx context.Context) bool {
+func (w *supervisor) awaitRelease(ctx context.Context) bool {
 	for w.heldDown() && sleep(ctx, pollInterval) {
 	}
 	return ctx.Err() == nil
 }
 
-func (w *worker) heldDown() bool {
-	return slices.ContainsFunc(w.servers, func(s *serve.Server) bool { return s.HoldsDown(w.name) })
+func (w *supervisor) heldDown() bool {
+	return slices.ContainsFunc(w.servers, func(s *serve.Server) bool { return s.HoldsDown(w.Name) })
 }
 
-func (w *worker) start() (*incarnation, error) {
+func (w *supervisor) start() (*incarnation, error) {
 	lines, output := io.Pipe()
-	tree, err := proctree.Start(w.command, w.env, output)
+	tree, err := proctree.Start(w.Command, w.env, output)
 	if err != nil {
 		return nil, err
 	}
@@ -124,7 +131,7 @@ func (w *worker) start() (*incarnation, error) {
 		_ = output.Close() // it cannot fail
 	}()
 	go func() {
-		in.lastLine = w.output.copyLines(w.name+" | ", lines)
+		in.lastLine = w.output.copyLines(w.Name+" | ", lines)
 		close(in.ended)
 	}()
 	w.mu.Lock()
@@ -137,7 +144,7 @@ func (w *worker) start() (*incarnation, error) {
 }
 
 // latest returns the latest incarnation, or nil. faulted says that a fault is about to end it.
-func (w *worker) latest(faulted bool) *incarnation {
+func (w *supervisor) latest(faulted bool) *incarnation {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	if w.current != nil && faulted {
@@ -146,45 +153,47 @@ func (w *worker) latest(faulted bool) *incarnation {
 	return w.current
 }
 
-func (w *worker) wasFaulted(in *incarnation) bool {
+func (w *supervisor) wasFaulted(in *incarnation) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return in.faulted
 }
 
 // Kill ends the worker's processes at once.
-func (w *worker) Kill() {
+func (w *supervisor) Kill() {
 	if in := w.latest(true); in != nil {
 		in.Kill()
 	}
 }
 
 // Pause freezes or resumes them.
-func (w *worker) Pause(frozen bool) {
+func (w *supervisor) Pause(frozen bool) {
 	if in := w.latest(false); in != nil {
 		in.Pause(frozen)
 	}
 }
 
 // Stop asks them to shut down, and returns when they have ended.
-func (w *worker) Stop() {
+func (w *supervisor) Stop() {
 	if in := w.latest(true); in != nil {
 		w.shutDown(in, stopTimeout)
 	}
 }
 
-func (w *worker) shutDown(in *incarnation, timeout time.Duration) {
+func (w *supervisor) shutDown(in *incarnation, timeout time.Duration) {
 	in.Terminate()
 	select {
 	case <-in.ended:
 	case <-time.After(timeout):
-		w.note(i18n.Textf("the worker %s is killed, because it did not shut down within %s", w.name, timeout))
+		w.note(i18n.Textf("the worker %s is killed, because it did not shut down within %s", w.Name, timeout))
 		in.Kill()
 		<-in.ended
 	}
 }
 
-func (w *worker) note(text i18n.Text) { w.output.line(i18n.Sprintf(w.lang, "mqsim: note: %s", text)) }
+func (w *supervisor) note(text i18n.Text) {
+	w.output.line(i18n.Sprintf(w.lang, "mqsim: note: %s", text))
+}
 
 // sleep waits for some time. It reports false if ctx ends first.
 func sleep(ctx context.Context, d time.Duration) bool {
