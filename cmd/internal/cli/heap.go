@@ -9,6 +9,8 @@ import (
 	"slices"
 
 	"github.com/spf13/cobra"
+
+	"github.com/mqsim/mqsim/cmd/internal/limits"
 )
 
 const (
@@ -16,7 +18,7 @@ const (
 	// it allocates until its end, so collecting often finds little. More saves no time: what is not marked costs page faults instead.
 	gcPercent = 200
 	// firstHeap is the size up to which the heap grows without a collection. Most commands never reach it.
-	firstHeap = 96 << 20
+	firstHeap = limits.FirstHeap
 )
 
 // withoutSimulation names the commands that end before huge pages repay the collection that asking for them takes.

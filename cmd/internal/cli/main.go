@@ -21,8 +21,8 @@ import (
 func Main() { runProcess(processIO()) }
 
 func runProcess(outside streams) {
-	tuneHeap(os.Args[1:], outside.memory.usable())
-	runner.LimitMemory(outside.memory.forRuns())
+	tuneHeap(os.Args[1:], outside.machine.Heap())
+	runner.LimitMemory(outside.machine.ForRuns())
 	signal.Ignore(syscall.SIGPIPE) // see standardOutput
 	os.Exit(run(realEngine{}, os.Args[1:], outside))
 }

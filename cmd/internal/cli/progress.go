@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/mqsim/mqsim/cmd/internal/limits"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/result"
@@ -97,7 +98,7 @@ func (p *progress) line() string {
 	case p.meter.Checking():
 		parts = append(parts, "("+i18n.Sprintf(p.lang, "the load has ended; analysing the run")+")")
 	case ok && time.Since(p.started) >= worthAnEstimate:
-		parts = append(parts, "("+p.timeLeft(min(99, int(100*share)), timeOf(left)).In(p.lang)+")")
+		parts = append(parts, "("+p.timeLeft(min(99, int(100*share)), limits.RoughTime(left)).In(p.lang)+")")
 	}
 	return strings.Join(parts, " ")
 }

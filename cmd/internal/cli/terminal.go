@@ -8,6 +8,7 @@ import (
 
 	"golang.org/x/term"
 
+	"github.com/mqsim/mqsim/cmd/internal/limits"
 	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/report"
 )
@@ -23,14 +24,12 @@ type streams struct {
 	// errTerminal: progress may be drawn.
 	errTerminal bool
 	// errLog: if err is no terminal, it gets a line of progress now and then.
-	errLog bool
-	memory machineMemory
-	ulimit machineMemory // a run that does not fit into this one is refused
+	errLog  bool
+	machine limits.Machine
 }
 
 func processIO() streams {
-	s := streams{out: os.Stdout, err: os.Stderr, env: os.Getenv, errTerminal: term.IsTerminal(int(os.Stderr.Fd())), errLog: true, memory: detectMemory()}
-	s.ulimit = detectUlimit()
+	s := streams{out: os.Stdout, err: os.Stderr, env: os.Getenv, errTerminal: term.IsTerminal(int(os.Stderr.Fd())), errLog: true, machine: limits.Detect()}
 	if fd := int(os.Stdout.Fd()); term.IsTerminal(fd) {
 		if term.IsTerminal(int(os.Stdin.Fd())) {
 			s.in = os.Stdin
