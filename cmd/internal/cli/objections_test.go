@@ -233,7 +233,7 @@ func (o *judgingOutputs) render(t *testing.T, f *result.File) map[string]string 
 	}
 	for _, format := range sweep.Formats {
 		add("sweep "+format, func(w io.Writer) error {
-			return sweep.Summarize(sweep.Header{}, lines, false, true).Write(w, format, "en")
+			return sweep.Summarize(sweep.Header{}, lines, true).Write(w, format, "en")
 		})
 	}
 

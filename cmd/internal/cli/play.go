@@ -1,9 +1,6 @@
 package cli
 
 import (
-	"os"
-	"os/exec"
-	"runtime"
 	"strconv"
 
 	"github.com/spf13/cobra"
@@ -79,7 +76,7 @@ func (a *app) play(c *cobra.Command, args []string, port int, noOpen bool) error
 		return l.Close() // nobody will ever come
 	}
 	if !noOpen {
-		browse(url) // it is there before the first request, which waits for Serve
+		play.OpenBrowser(url) // it is there before the first request, which waits for Serve
 	}
 	if err := s.Serve(c.Context(), l); err != nil {
 		return err
@@ -146,23 +143,4 @@ func (a *app) playable(args []string) (own []scenarios.Entry, err error) {
 		return nil, usage("%s", problemCount(wrong))
 	}
 	return own, nil
-}
-
-// browse opens the person's browser, if there is a screen. Where that fails the address has been printed.
-func browse(url string) {
-	var c *exec.Cmd
-	switch runtime.GOOS {
-	case "darwin":
-		c = exec.Command("open", url)
-	case "windows":
-		c = exec.Command("rundll32", "url.dll,FileProtocolHandler", url)
-	default:
-		if os.Getenv("DISPLAY")+os.Getenv("WAYLAND_DISPLAY") == "" {
-			return
-		}
-		c = exec.Command("xdg-open", url)
-	}
-	if c.Start() == nil {
-		go func() { _ = c.Wait() }()
-	}
 }

@@ -69,7 +69,7 @@ func TestProgressOfASweep(t *testing.T) {
 		return &result.File{}, nil
 	}}
 	opt.Begin, opt.Each = a.paced(p)
-	_, err := sweep.Run(t.Context(), sweep.Scenarios(loadAt(t, "10", "10s"), []uint64{1, 2, 3}, ""), opt)
+	_, err := sweep.Run(t.Context(), sweep.Scenarios([]*scenarios.Scenario{{Name: "x"}}, []uint64{1, 2, 3}, ""), opt)
 	require.NoError(t, err)
 	require.Equal(t, "[0/3] simulating", shown[0])
 	require.Regexp(t, `^\[1/3\] .* left$`, shown[1])

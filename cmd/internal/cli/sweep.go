@@ -4,10 +4,7 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"fmt"
-	"io/fs"
 	"os"
-	"path/filepath"
 	"runtime"
 	"slices"
 	"strings"
@@ -113,11 +110,11 @@ func (a *app) sweep(c *cobra.Command, args []string, o *sweepOptions) error {
 	if err != nil {
 		return err
 	}
-	src, random, err := a.sweepSource(args, o)
+	src, err := a.sweepSource(args, o)
 	if err != nil {
 		return err
 	}
-	return a.runSweep(c.Context(), src, random, o, to)
+	return a.runSweep(c.Context(), src, o, to)
 }
 
 // plan finds out before anything runs whether the outputs can be written.
@@ -138,16 +135,16 @@ func (o *sweepOptions) plan(files *outfile.Plan) (to sink, err error) {
 }
 
 // sweepSource is what is swept.
-func (a *app) sweepSource(args []string, o *sweepOptions) (src sweep.Source, random bool, err error) {
+func (a *app) sweepSource(args []string, o *sweepOptions) (src sweep.Source, err error) {
 	if o.random {
 		return a.drawnSource(args, o)
 	}
 	if o.model != "" || o.wide || o.unbounded || len(o.faults) > 0 || o.shrink != "" {
-		return src, false, usage("--model, --wide, --unbounded, --faults and --shrink require --random")
+		return src, usage("--model, --wide, --unbounded, --faults and --shrink require --random")
 	}
 	chosen, err := a.load(args, &o.runOptions)
 	if err != nil {
-		return src, false, err
+		return src, err
 	}
 	judgeStrictly(chosen)
 	atOnce := o.seeds.seeds[:min(len(o.seeds.seeds), max(o.jobs, runtime.GOMAXPROCS(0)))] // further seeds add nothing to the peak
@@ -157,21 +154,21 @@ func (a *app) sweepSource(args []string, o *sweepOptions) (src sweep.Source, ran
 	if o.ties == "shuffle" {
 		what += ", ties shuffled"
 	}
-	return sweep.Scenarios(chosen, o.seeds.seeds, what+":"), false, nil
+	return sweep.Scenarios(chosen, o.seeds.seeds, what+":"), nil
 }
 
-func (a *app) drawnSource(args []string, o *sweepOptions) (src sweep.Source, random bool, err error) {
+func (a *app) drawnSource(args []string, o *sweepOptions) (src sweep.Source, err error) {
 	if len(args) > 0 || a.caseName != "" || o.pattern != "" || len(o.systems) > 0 {
-		return src, false, usage("--random generates its own scenarios and cannot be combined with scenario names, -k or --systems")
+		return src, usage("--random generates its own scenarios and cannot be combined with scenario names, -k or --systems")
 	}
 	src, err = sweep.Random(o.drawing(), o.seeds.seeds, o.seeds.text)
 	if err != nil {
-		return src, false, usage("%w", err)
+		return src, usage("%w", err)
 	}
 	if o.ties == "shuffle" {
 		src.What += ", ties shuffled"
 	}
-	return src, true, nil
+	return src, nil
 }
 
 func (o *sweepOptions) drawing() random.Drawing {
@@ -192,13 +189,7 @@ func (a *app) shrinkAll(ctx context.Context, s *sweep.Summary, opt sweep.Options
 		if err != nil {
 			return err
 		}
-		name := strings.Map(func(r rune) rune {
-			if r >= 'a' && r <= 'z' || r >= '0' && r <= '9' {
-				return r
-			}
-			return '-'
-		}, strings.ToLower(f.Class))
-		path, err := a.keepFinding(filepath.Join(o.shrink, fmt.Sprintf("%s-%d-%.60s", f.Model, f.Seeds[0], strings.Trim(name, "-"))), small.File())
+		path, err := f.Save(o.shrink, small.File())
 		if err != nil {
 			return err
 		}
@@ -207,32 +198,7 @@ func (a *app) shrinkAll(ctx context.Context, s *sweep.Summary, opt sweep.Options
 	return nil
 }
 
-// keepFinding writes the scenario of a finding. Somebody may have gone on with an earlier one of its name, so that stays: the
-// new one gets a number.
-func (a *app) keepFinding(base, text string) (path string, err error) {
-	for n := 1; ; n++ {
-		path = base + ".yaml"
-		if n > 1 {
-			path = fmt.Sprintf("%s-%d.yaml", base, n)
-		}
-		old, err := os.ReadFile(path)
-		if err == nil && string(old) == text {
-			return path, nil
-		}
-		if errors.Is(err, fs.ErrNotExist) {
-			to, err := a.output(false, "--shrink", path, "", outfile.Editable)
-			if err != nil {
-				return path, err
-			}
-			return path, a.put(to, []byte(text))
-		}
-		if err != nil {
-			return path, &exit.Error{Code: exit.Invalid, Err: err}
-		}
-	}
-}
-
-func (a *app) runSweep(ctx context.Context, src sweep.Source, random bool, o *sweepOptions, to sink) error {
+func (a *app) runSweep(ctx context.Context, src sweep.Source, o *sweepOptions, to sink) error {
 	opt := sweep.Options{Lean: true, Run: a.Run, Systems: o.systems, Jobs: o.jobs, CheckEvery: o.check, ShuffleTies: o.ties == "shuffle"}
 	var err error
 	if o.shard != "" {
@@ -241,7 +207,7 @@ func (a *app) runSweep(ctx context.Context, src sweep.Source, random bool, o *sw
 		}
 	}
 	if o.results != "" {
-		if opt.Store, err = openStore(o.results, src.What, o.force); err != nil {
+		if opt.Store, err = sweep.Resume(o.results, src.What, o.force); err != nil {
 			return usage("--results %w", err)
 		}
 		if !o.quiet {
@@ -266,7 +232,7 @@ func (a *app) runSweep(ctx context.Context, src sweep.Source, random bool, o *sw
 			a.noteDamage(o.results, opt.Store, "those runs will be repeated")
 		}
 	}
-	s := sweep.Summarize(sweep.Header{Version: result.Version, What: what}, lines, random, err == nil)
+	s := sweep.Summarize(sweep.Header{Version: result.Version, What: what}, lines, err == nil)
 	if err != nil {
 		to = a.aside([]sink{to})[0]
 	}
@@ -282,21 +248,6 @@ func (a *app) runSweep(ctx context.Context, src sweep.Source, random bool, o *sw
 		}
 	}
 	return sweepOutcome(s, lines)
-}
-
-// openStore opens the file of --results. With force one that holds something else begins anew.
-func openStore(path, what string, force bool) (*sweep.Store, error) {
-	s, err := sweep.OpenLean(path, what)
-	if !errors.Is(err, sweep.ErrForeign) {
-		return s, err
-	}
-	if !force {
-		return nil, i18n.Errorf("%w; write to another file, or replace it with --force", err)
-	}
-	if err := os.Truncate(path, 0); err != nil {
-		return nil, err
-	}
-	return sweep.OpenLean(path, what)
 }
 
 // noteDamage says that lines of a file cannot be read, and what became of their runs.
@@ -359,92 +310,4 @@ func describeUnmet(s *sweep.Summary, lines []sweep.Line) error {
 	l := lines[i]
 	return i18n.Errorf("%s, %s, seed %d: %s\na check has to hold on every seed unless it names one, and a system without checks may have no problem; "+
 		"to allow problems, expect something else, such as %s", l.Scenario, l.System, l.Seed, l.Failed[0], "expect: {all: [acked > 0]}")
-}
-
-// replaceable finds out whether merged lines may take the place of a file: it holds nothing more, and nobody writes to it.
-func replaceable(path string, merged *sweep.Store, force bool) error {
-	old, err := sweep.ReadLean(path)
-	if err != nil || force {
-		return nil // there is none, or it was looked at before
-	}
-	unlock, err := outfile.Lock(path)
-	if err != nil {
-		return err
-	}
-	unlock()
-	for _, l := range old.Lines {
-		if !merged.Has(l.Scenario, l.Seed) {
-			return i18n.Errorf("the file contains runs that are not in any input file, such as %s with seed %d; write to "+
-				"another file, or replace it with --force", l.Scenario, l.Seed)
-		}
-	}
-	return nil
-}
-
-func (a *app) mergeCommand() *cobra.Command {
-	var summary, results string
-	var force bool
-	c := &cobra.Command{
-		Use:   "merge RESULTS.jsonl ...",
-		Short: a.say("combine the result files of a sweep"),
-		Long: a.long("Reads files written by sweep --results, such as shards or different ranges of seeds, and prints " +
-			"their combined statistics. A run that is in several files counts once and must be identical in each." +
-			""),
-		Example: "  mqsim merge part-*.jsonl -f markdown",
-		Args:    cobra.MinimumNArgs(1),
-	}
-	var form choice
-	a.registerSweepForm(c, &form, &summary, &force)
-	c.Flags().StringVar(&results, "results", "", a.say("also write the merged runs to `FILE`"))
-	c.RunE = func(_ *cobra.Command, args []string) error {
-		files, err := a.files(force, args...)
-		if err != nil {
-			return err
-		}
-		to, err := sinkOf(files, "-o", summary, form.value, kindOf(form.value, sweep.SummarySchema))
-		if err != nil {
-			return err
-		}
-		lines, err := sinkOf(files, "--results", results, "", outfile.SweepResults)
-		if err != nil {
-			return err
-		}
-		read := sweep.Read
-		if results == "" {
-			read = sweep.ReadLean
-		}
-		var parts []*sweep.Store
-		for _, arg := range args {
-			s, err := read(arg)
-			if err != nil {
-				return usage("%w", err)
-			}
-			a.noteDamage(arg, s, "those runs are excluded from the statistics; resume the sweep to rerun them")
-			parts = append(parts, s)
-		}
-		all, err := sweep.Merge(parts)
-		if err != nil {
-			return usage("%w", err)
-		}
-		a.noteBuilds(all.Builds)
-		if results != "" {
-			if err := replaceable(results, all, force); err != nil {
-				return usage("--results %s: %w", results, err)
-			}
-			var b bytes.Buffer
-			if err := all.WriteJSONL(&b); err != nil {
-				return err
-			}
-			if err := a.put(lines, b.Bytes()); err != nil {
-				return err
-			}
-		}
-		random := strings.HasPrefix(all.Header.What, sweep.RandomPrefix)
-		s := sweep.Summarize(all.Header, all.Lines, random, true)
-		if err := a.writeSummary(s, to); err != nil {
-			return err
-		}
-		return sweepOutcome(s, all.Lines)
-	}
-	return c
 }

@@ -30,7 +30,7 @@ func FuzzStore(f *testing.F) {
 	f.Fuzz(func(t *testing.T, text []byte) {
 		path := filepath.Join(t.TempDir(), "sweep.jsonl")
 		require.NoError(t, os.WriteFile(path, text, 0o600))
-		s, err := Open(path, "primary-crash --seeds 1..20")
+		s, err := openStore(path, "primary-crash --seeds 1..20", false)
 		if err != nil {
 			left, err := os.ReadFile(path)
 			require.NoError(t, err)
@@ -44,9 +44,9 @@ func FuzzStore(f *testing.F) {
 		again, err := Read(path)
 		require.NoError(t, err)
 		require.Zero(t, len(again.torn))
-		require.True(t, again.Has(l.Scenario, l.Seed))
+		require.True(t, again.has(l.Scenario, l.Seed))
 		for _, l := range held {
-			require.True(t, again.Has(l.Scenario, l.Seed), "%s %d", l.Scenario, l.Seed)
+			require.True(t, again.has(l.Scenario, l.Seed), "%s %d", l.Scenario, l.Seed)
 		}
 	})
 }

@@ -77,16 +77,16 @@ func (l *Line) slim() {
 	l.Metrics = few
 }
 
-// Sort puts lines into the order of scenario, system, seed.
-func Sort(lines []Line) {
+// sortLines puts lines into the order of scenario, system, seed.
+func sortLines(lines []Line) {
 	slices.SortStableFunc(lines, func(a, b Line) int {
 		return cmp.Or(cmp.Compare(a.Scenario, b.Scenario), cmp.Compare(a.System, b.System), cmp.Compare(a.Seed, b.Seed))
 	})
 }
 
-// Classes names what is wrong in a run, one word for each kind, the worst first: what a finding is about.
+// classes names what is wrong in a run, one word for each kind, the worst first: what a finding is about.
 // Only what may not happen under the configuration counts.
-func (l *Line) Classes() (out []string) {
+func (l *Line) classes() (out []string) {
 	add := func(word string) {
 		if !slices.Contains(out, word) {
 			out = append(out, word)
@@ -109,16 +109,6 @@ func (l *Line) Classes() (out []string) {
 			add("stuck")
 		default:
 			add("invalid " + before(why, ":"))
-		}
-	}
-	return out
-}
-
-// Known names the anomalies that a setting allows or that are known of the version, each with what excuses it.
-func (l *Line) Known(class result.Class) (out []string) {
-	for _, a := range l.Anomalies {
-		if a.Class == class {
-			out = append(out, a.Cause+" ("+a.By+")")
 		}
 	}
 	return out

@@ -102,7 +102,7 @@ func hunt(t *testing.T, d random.Drawing, opt Options, from, to uint64) *catch {
 	}
 	src, err := Random(d, list, "")
 	require.NoError(t, err)
-	c, err := huntFor(context.Background(), src, opt, func(l *Line) string { return strings.Join(l.Classes(), ", ") })
+	c, err := huntFor(context.Background(), src, opt, func(l *Line) string { return strings.Join(l.classes(), ", ") })
 	require.NoError(t, err)
 	return c
 }

@@ -205,7 +205,7 @@ func checkGreen(t *testing.T, runs []observation, file *result.File) {
 // summarize returns what a sweep of one run says, in all formats for people.
 func summarize(t *testing.T, r *result.Result) string {
 	var out strings.Builder
-	s := Summarize(Header{}, []Line{lineOf(r, false)}, false, true)
+	s := Summarize(Header{}, []Line{lineOf(r, false)}, true)
 	for _, format := range []string{"table", "markdown", "html"} {
 		require.NoError(t, s.Write(&out, format, "en"))
 	}

@@ -14,7 +14,7 @@ func Random(d random.Drawing, seeds []uint64, seedText string) (Source, error) {
 	if _, err := random.Draw(d, 1); err != nil {
 		return Source{}, err
 	}
-	what := fmt.Sprintf("%s of %s, seeds %s", RandomPrefix, d.Model, seedText)
+	what := fmt.Sprintf("%s of %s, seeds %s", randomPrefix, d.Model, seedText)
 	if d.Wide {
 		what += ", wide"
 	}

@@ -45,7 +45,7 @@ func TestRandomSchedules(t *testing.T) {
 			require.NoError(t, err)
 			lines, err := Run(context.Background(), src, Options{CheckEvery: 50})
 			require.NoError(t, err)
-			s := Summarize(src.Header(), lines, true, true)
+			s := Summarize(headerOf(src.What), lines, true)
 			for _, f := range s.Findings {
 				t.Errorf("%s: %s in %d schedules, seeds %v: %.300s", f.Model, f.Class, f.Runs, f.Seeds, f.Example)
 			}

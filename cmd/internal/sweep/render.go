@@ -134,7 +134,7 @@ func (s Share) text() string {
 	if s.N == 0 {
 		return "-"
 	}
-	return fmt.Sprintf("%d/%d = %s %%", s.K, s.N, s.Percent().Fixed(2))
+	return fmt.Sprintf("%d/%d = %s %%", s.K, s.N, s.percent().Fixed(2))
 }
 
 func (s *Summary) quantiles(scenario, metric string, say language) [][]string {

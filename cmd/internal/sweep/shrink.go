@@ -23,7 +23,6 @@ type Shrunk struct {
 	Was    int // faults before
 	Result *result.Result
 	Line   Line
-	Story  string // Summary in English
 	// Summary says in one sentence what was found after which faults.
 	Summary result.Text
 	// Reproduced: mqsim run of the file shows the class.
@@ -73,9 +72,8 @@ func Shrink(ctx context.Context, p *random.Plan, class string, opt Options, budg
 	}
 	out.Line = f.line
 	out.Result = f.result
-	out.Reproduced = !s.random && slices.Contains(f.line.Classes(), class)
+	out.Reproduced = !s.random && slices.Contains(f.line.classes(), class)
 	out.Summary = out.summary()
-	out.Story = out.Summary.En
 	return out, nil
 }
 
@@ -116,7 +114,7 @@ func (s *shrinker) shows(p *random.Plan) (bool, error) {
 	case err != nil:
 		return false, err
 	}
-	return slices.Contains(o.line.Classes(), s.class), nil
+	return slices.Contains(o.line.classes(), s.class), nil
 }
 
 // try keeps what change makes of the best plan if the class persists.
@@ -340,7 +338,7 @@ func (s *Shrunk) File() string {
 	by := s.Plan.Drawing
 	by.Model = s.Plan.Model
 	fmt.Fprintf(&b, "# Found by: %s\n# %d of %d faults are left after %d runs.\n", drawCommand(by, s.Plan.Seed), len(s.Plan.Faults), s.Was, s.Runs)
-	fmt.Fprintf(&b, "# class: %s\n# summary: %s\n", s.Class, strings.ReplaceAll(s.Story, "\n", " "))
+	fmt.Fprintf(&b, "# class: %s\n# summary: %s\n", s.Class, strings.ReplaceAll(s.Summary.En, "\n", " "))
 	if !s.Reproduced {
 		b.WriteString("# mqsim run shows the finding but calls the run INVALID, because a fault or operation here has no effect.\n")
 	}

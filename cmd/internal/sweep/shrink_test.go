@@ -50,7 +50,7 @@ func TestShrinkLeavesTheCause(t *testing.T) {
 			require.Equal(t, "3", s.Plan.Value("", "brokers"), "three replicas need three")
 		}
 		require.Empty(t, s.Plan.Value("producer", "acks"))
-		require.Contains(t, s.Story, `2 messages are "stranded" although no setting allows it (such as p0-1) after kill of broker-1`)
+		require.Contains(t, s.Summary.En, `2 messages are "stranded" although no setting allows it (such as p0-1) after kill of broker-1`)
 		require.Contains(t, s.File(), fmt.Sprintf("# Found by: mqsim sweep --random --model kafka --faults kill,pause,delay,loss,cpu --seeds %d\n", seed))
 		_, problems := scenarios.Load("small.yaml", []byte(s.File()))
 		require.Empty(t, problems, "the file with its story loads")
@@ -68,5 +68,5 @@ func TestShrinkKeepsToItsBudget(t *testing.T) {
 	}}, 5)
 	require.NoError(t, err)
 	require.LessOrEqual(t, runs, 7)
-	require.Contains(t, s.Story, "did not converge: x")
+	require.Contains(t, s.Summary.En, "did not converge: x")
 }

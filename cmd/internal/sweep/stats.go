@@ -31,8 +31,8 @@ type Share struct {
 	High result.Number `json:"high"`
 }
 
-// Percent is the estimate itself.
-func (s Share) Percent() result.Number { return result.Percent(int64(s.K), int64(max(1, s.N))) }
+// percent is the estimate itself.
+func (s Share) percent() result.Number { return result.Percent(int64(s.K), int64(max(1, s.N))) }
 
 // share computes the interval: Wilson's score interval (1927); where nothing happened in any run, the rule of
 // three (Hanley, Lippman-Hand 1983): at most 3/n.
@@ -157,7 +157,8 @@ type Finding struct {
 const SummarySchema = "mqsim.sweep-summary/v1"
 
 // Summarize computes the statistics. lines must be sorted. Drawn schedules are grouped by model.
-func Summarize(h Header, lines []Line, random, complete bool) *Summary {
+func Summarize(h Header, lines []Line, complete bool) *Summary {
+	random := strings.HasPrefix(h.What, randomPrefix)
 	s := &Summary{Schema: SummarySchema, Version: h.Version, What: h.What, Random: random, Complete: complete, Columns: []*Column{}, Findings: []Finding{}}
 	type tally struct {
 		col    *Column
@@ -276,7 +277,7 @@ func classRank(c result.Class) int {
 
 // find adds what may not happen in a run to the findings.
 func (s *Summary) find(l *Line) {
-	for _, class := range l.Classes() {
+	for _, class := range l.classes() {
 		i := slices.IndexFunc(s.Findings, func(f Finding) bool { return f.Class == class && f.Model == l.Model })
 		if i < 0 {
 			i = len(s.Findings)

@@ -85,8 +85,8 @@ func newStore() *Store {
 	return &Store{units: map[unit][]int{}, words: map[string]string{}, lists: map[string][]string{}, ended: true}
 }
 
-// Has says whether a unit is done.
-func (s *Store) Has(scenario string, seed uint64) bool { return len(s.units[unit{scenario, seed}]) > 0 }
+// has says whether a unit is done.
+func (s *Store) has(scenario string, seed uint64) bool { return len(s.units[unit{scenario, seed}]) > 0 }
 
 // Mixed are the builds whose runs the file will hold when this build goes on with it.
 func (s *Store) Mixed() []string {
@@ -297,12 +297,22 @@ func (s *Store) claim(src Source) error {
 	return nil
 }
 
-// Open opens a file to go on with it, or creates it. It may hold other seeds of the same sweep; one of another sweep is
-// refused, and so is one that another process writes to.
-func Open(path, what string) (*Store, error) { return openStore(path, what, false) }
-
-// OpenLean is Open for statistics: see ReadLean. The file gets whole lines.
-func OpenLean(path, what string) (*Store, error) { return openStore(path, what, true) }
+// Resume opens a file to go on with it, or creates it. It may hold other seeds of the same sweep; one of another sweep is
+// refused, and so is one that another process writes to. With force, a file that is not a sweep's is emptied.
+// The store is lean (see ReadLean), but the file gets whole lines.
+func Resume(path, what string, force bool) (*Store, error) {
+	s, err := openStore(path, what, true)
+	if !errors.Is(err, ErrForeign) {
+		return s, err
+	}
+	if !force {
+		return nil, i18n.Errorf("%w; write to another file, or replace it with --force", err)
+	}
+	if err := os.Truncate(path, 0); err != nil {
+		return nil, err
+	}
+	return openStore(path, what, true)
+}
 
 func openStore(path, what string, lean bool) (*Store, error) {
 	if err := unspread(path); err != nil {
@@ -327,7 +337,7 @@ func openStore(path, what string, lean bool) (*Store, error) {
 func unspread(path string) error {
 	f, err := os.Open(path)
 	if err != nil {
-		return nil // there is none, or Open tells why not
+		return nil // there is none, or openStore tells why not
 	}
 	defer func() { _ = f.Close() }()
 	info, err := f.Stat()
@@ -462,8 +472,28 @@ func Merge(stores []*Store) (*Store, error) {
 			out.keep([]Line{l})
 		}
 	}
-	Sort(out.Lines)
+	sortLines(out.Lines)
 	return out, nil
+}
+
+// CheckReplaces returns an error if writing the store to path would lose runs, or if another process writes to that file.
+func (s *Store) CheckReplaces(path string) error {
+	old, err := ReadLean(path)
+	if err != nil {
+		return nil // there is no such file, or the caller's outfile.Plan has judged it
+	}
+	unlock, err := outfile.Lock(path)
+	if err != nil {
+		return err
+	}
+	unlock()
+	for _, l := range old.Lines {
+		if !s.has(l.Scenario, l.Seed) {
+			return i18n.Errorf("the file contains runs that are not in any input file, such as %s with seed %d; write to "+
+				"another file, or replace it with --force", l.Scenario, l.Seed)
+		}
+	}
+	return nil
 }
 
 // WriteJSONL writes a store as a file of lines.
@@ -494,6 +524,3 @@ func before(s, sep string) string {
 	head, _, _ := strings.Cut(s, sep)
 	return head
 }
-
-// Header of a source's results.
-func (s Source) Header() Header { return headerOf(s.What) }

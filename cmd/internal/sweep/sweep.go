@@ -86,7 +86,7 @@ func Run(ctx context.Context, src Source, opt Options) ([]Line, error) {
 			continue
 		}
 		s.todo = append(s.todo, i)
-		if name, seed := src.Key(i); opt.Store != nil && opt.Store.Has(name, seed) {
+		if name, seed := src.Key(i); opt.Store != nil && opt.Store.has(name, seed) {
 			again[unit{name, seed}] = true
 		}
 	}
@@ -108,7 +108,7 @@ func Run(ctx context.Context, src Source, opt Options) ([]Line, error) {
 		wg.Go(func() { s.work(inner) })
 	}
 	wg.Wait()
-	Sort(s.lines)
+	sortLines(s.lines)
 	if s.err != nil {
 		return s.lines, s.err
 	}
@@ -257,5 +257,5 @@ func Scenarios(list []*scenarios.Scenario, seeds []uint64, what string) Source {
 	}
 }
 
-// RandomPrefix begins what is swept when schedules are drawn.
-const RandomPrefix = "random schedules"
+// randomPrefix begins what is swept when schedules are drawn.
+const randomPrefix = "random schedules"

@@ -45,7 +45,7 @@ func seeds(n int) (out []uint64) {
 
 func summary(t *testing.T, what string, lines []Line) string {
 	var b bytes.Buffer
-	s := Summarize(Header{Schema: Schema, Version: result.Version, What: what}, lines, false, true)
+	s := Summarize(Header{Schema: Schema, Version: result.Version, What: what}, lines, true)
 	require.NoError(t, s.Write(&b, "json", "en"))
 	require.NoError(t, s.Write(&b, "table", "en"))
 	require.NoError(t, s.Write(&b, "html", "zh"))
@@ -65,7 +65,7 @@ func TestWorkersAndShardsDoNotShow(t *testing.T) {
 	var parts []*Store
 	for i := range 2 {
 		path := filepath.Join(t.TempDir(), "part")
-		store, err := Open(path, src.What)
+		store, err := openStore(path, src.What, false)
 		require.NoError(t, err)
 		_, err = Run(context.Background(), src, Options{Store: store, Shard: Shard{i, 2}, CheckEvery: 3})
 		require.NoError(t, err)
@@ -107,7 +107,7 @@ func (f *fake) run(_ context.Context, o runner.Options) (*result.File, error) {
 func TestResume(t *testing.T) {
 	src := Scenarios([]*scenarios.Scenario{load(t, tiny)}, seeds(8), "w")
 	path := filepath.Join(t.TempDir(), "r.jsonl")
-	store, err := Open(path, src.What)
+	store, err := openStore(path, src.What, false)
 	require.NoError(t, err)
 	ctx, cancel := context.WithCancel(context.Background())
 	f := &fake{fails: func(seed uint64) error {
@@ -125,7 +125,7 @@ func TestResume(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, os.WriteFile(path, data[:len(data)-10], 0o600))
 
-	store, err = Open(path, src.What)
+	store, err = openStore(path, src.What, false)
 	require.NoError(t, err)
 	g := &fake{fails: func(uint64) error { return nil }}
 	lines, err := Run(context.Background(), src, Options{Run: g.run, Jobs: 1, Store: store})
@@ -135,9 +135,9 @@ func TestResume(t *testing.T) {
 	require.Len(t, lines, 8)
 	again, err := Read(path)
 	require.NoError(t, err)
-	Sort(again.Lines)
+	sortLines(again.Lines)
 	require.Equal(t, lines, again.Lines)
-	_, err = Open(path, "something else")
+	_, err = openStore(path, "something else", false)
 	require.ErrorContains(t, err, "another sweep")
 }
 
@@ -152,7 +152,7 @@ func TestInternalErrorIsAFinding(t *testing.T) {
 	}}
 	lines, err := Run(context.Background(), src, Options{Run: f.run})
 	require.NoError(t, err)
-	s := Summarize(Header{}, lines, false, true)
+	s := Summarize(Header{}, lines, true)
 	require.Equal(t, []Finding{{Class: "internal-error", Model: "kafka", Runs: 1, System: "kafka", Name: "tiny", Seeds: []uint64{2},
 		Example: "internal error in tiny, system kafka, seed 2: boom"}}, s.Findings)
 	require.Equal(t, result.Invalid, s.Worst())
@@ -219,7 +219,7 @@ func TestShuffledTiesBreakNothing(t *testing.T) {
 	plain, err := Run(context.Background(), src, Options{})
 	require.NoError(t, err)
 	for i, l := range lines {
-		require.Empty(t, l.Classes(), "%s seed %d", l.System, l.Seed)
+		require.Empty(t, l.classes(), "%s seed %d", l.System, l.Seed)
 		require.NotEqual(t, plain[i].TraceHash, l.TraceHash, "the order of ties is another one")
 	}
 }
@@ -230,7 +230,7 @@ func TestDamagedStores(t *testing.T) {
 	digest := load(t, tiny).Digest("kafka")
 	path := filepath.Join(t.TempDir(), "r.jsonl")
 	sweep := func() (ran []uint64, lines []Line) {
-		store, err := Open(path, src.What)
+		store, err := openStore(path, src.What, false)
 		require.NoError(t, err)
 		f := &fake{digest: digest, fails: func(uint64) error { return nil }}
 		lines, err = Run(context.Background(), src, Options{Run: f.run, Jobs: 1, Store: store})
@@ -268,7 +268,7 @@ func TestDamagedStores(t *testing.T) {
 	}
 	for _, text := range []string{"notes", "notes\n", "{}", "[1]\n", `{"schema":"mqsim.result/v1"}`, "name: x\nseed: 1"} {
 		require.NoError(t, os.WriteFile(path, []byte(text), 0o600))
-		_, err := Open(path, src.What)
+		_, err := openStore(path, src.What, false)
 		require.ErrorIs(t, err, ErrForeign, text)
 		kept, err := os.ReadFile(path)
 		require.NoError(t, err)
@@ -291,7 +291,7 @@ func TestFurtherSystems(t *testing.T) {
 		systems []string
 		lines   int
 	}{{[]string{"kafka"}, 2}, {nil, 4}, {[]string{"other"}, 4}} {
-		store, err := Open(path, src.What)
+		store, err := openStore(path, src.What, false)
 		require.NoError(t, err)
 		lines, err := Run(context.Background(), src, Options{Store: store, Systems: c.systems})
 		require.NoError(t, err)
@@ -322,7 +322,7 @@ func TestSeeds(t *testing.T) {
 func TestStoresOfOtherTools(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "sweep.jsonl")
 	src := Scenarios([]*scenarios.Scenario{load(t, tiny)}, seeds(2), "seeds 1..2")
-	store, err := Open(path, src.What)
+	store, err := openStore(path, src.What, false)
 	require.NoError(t, err)
 	lines, err := Run(context.Background(), src, Options{Jobs: 1, Store: store})
 	require.NoError(t, err)
@@ -346,11 +346,11 @@ func TestStoresOfOtherTools(t *testing.T) {
 		back, err := Read(path)
 		require.NoError(t, err, name)
 		require.Zero(t, back.Damaged, name)
-		Sort(back.Lines)
+		sortLines(back.Lines)
 		require.Equal(t, summary(t, "x", lines), summary(t, "x", back.Lines), name)
 
 		longer := Scenarios([]*scenarios.Scenario{load(t, tiny)}, seeds(3), "seeds 1..3")
-		store, err := Open(path, longer.What)
+		store, err := openStore(path, longer.What, false)
 		require.NoError(t, err, name)
 		all, err := Run(context.Background(), longer, Options{Jobs: 1, Store: store})
 		require.NoError(t, err, name)
@@ -370,8 +370,8 @@ func TestFirstSeedsOfDrawnSchedules(t *testing.T) {
 		lines = append(lines, Line{Scenario: fmt.Sprintf("random-kafka-%d", seed), Model: "kafka", System: "kafka", Seed: seed,
 			Anomalies: []Group{{Cause: "skipped", Class: result.Violation, Count: 1}}})
 	}
-	Sort(lines)
-	s := Summarize(Header{}, lines, true, true)
+	sortLines(lines)
+	s := Summarize(Header{What: randomPrefix}, lines, true)
 	require.Equal(t, uint64(41), s.Columns[0].Anomalies[0].First)
 	require.Equal(t, []uint64{41, 585, 1411}, s.Findings[0].Seeds)
 	require.Equal(t, "random-kafka-41", s.Findings[0].Name)
@@ -383,7 +383,7 @@ func TestTablesOfASummary(t *testing.T) {
 		{Scenario: "a", System: "kafka|x", Model: "kafka", Seed: 1, Verdict: result.Pass, Metrics: result.Metrics{"lost": result.Int(7)}},
 		{Scenario: "a", System: "kafka|x", Model: "kafka", Seed: 2, Verdict: result.Pass, Metrics: result.Metrics{"lost": result.Int(1000)}},
 	}
-	s := Summarize(Header{}, lines, false, true)
+	s := Summarize(Header{}, lines, true)
 	var b bytes.Buffer
 	require.NoError(t, s.Write(&b, "table", "zh"))
 	require.Contains(t, b.String(), "\nlost     最小值  p50   p90   p99  最大值  运行次数\n-------  ------  ---  ----  ----  ------  --------\nkafka|x       7    7  1000  1000    1000         2\n")

@@ -100,7 +100,7 @@ func (s *trust) check(t *testing.T, model string, seed uint64) {
 	}
 	r := file.Results[0]
 	line := lineOf(r, false)
-	findings := line.Classes()
+	findings := line.classes()
 	if len(findings) > 0 {
 		if r.Metrics["violations"] > 0 {
 			s.violations++
