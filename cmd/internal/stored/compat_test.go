@@ -327,7 +327,7 @@ func lacking(was, now any, place string) (out []string) {
 type shapes map[string]bool
 
 // named are objects whose keys are data: names of metrics, settings, partitions.
-var named = []string{"metrics", "phases", "set", "defaults", "instead", "settings"}
+var named = []string{"metrics", "other_metrics", "phases", "set", "defaults", "instead", "settings"}
 
 func (s shapes) add(v any, place string) {
 	switch v := v.(type) {
