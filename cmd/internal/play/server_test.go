@@ -127,6 +127,17 @@ func TestARefusedRequestChangesNoProgress(t *testing.T) {
 	require.Zero(t, state)
 }
 
+func TestServerAndStaticSiteHaveTheGlossary(t *testing.T) {
+	s := serve(t)
+	code, text, _ := get(t, &http.Client{}, request(t, "GET", "http://127.0.0.1:"+s.Port+"/glossary.json", "", localserver.TokenHeader, s.Token))
+	require.Equal(t, http.StatusOK, code)
+	require.Contains(t, text, `"ISR"`)
+
+	files := map[string][]byte{}
+	require.NoError(t, pageInto(files))
+	require.Equal(t, text, string(files["glossary.json"]))
+}
+
 func TestServerPlays(t *testing.T) {
 	s := serve(t)
 	base := "http://127.0.0.1:" + s.Port
