@@ -52,9 +52,10 @@ func (c *Comparison) wordProblems(lang string, format i18n.Msg, selected func(Pr
 }
 
 // CompareAudits judges each cluster of the baseline, failure by failure. A problem that both audits have counts only if it has grown.
-func CompareAudits(base, now *Audit) *Comparison {
-	was, is := result.File{Version: base.file.Version, Engine: base.file.Engine}, result.File{Version: now.file.Version, Engine: now.file.Engine}
-	if len(base.file.Clusters) == 0 { // no other build has written it
+func CompareAudits(base, now *auditrecord.Report) *Comparison {
+	was := result.File{Version: base.Version, Engine: base.Engine}
+	is := result.File{Version: now.Version, Engine: now.Engine}
+	if len(base.Clusters) == 0 { // no other build has written it
 		was = is
 	}
 
@@ -64,23 +65,24 @@ func CompareAudits(base, now *Audit) *Comparison {
 }
 
 // AddAudits adds the comparison of two audits to that of two results, so that one verdict covers both.
-func (c *Comparison) AddAudits(base, now *Audit) {
+func (c *Comparison) AddAudits(base, now *auditrecord.Report) {
 	c.formerLines, c.aliases = map[string]string{}, map[string][]string{}
-	for _, cluster := range slices.Concat(now.file.Clusters, base.file.Clusters) {
-		if r, path := cluster.run(), cluster.findSource().Path; path != "" {
+	before, after := listClusters(base), listClusters(now)
+	for _, cluster := range slices.Concat(after, before) {
+		if r, path := cluster.run(), cluster.Source.Path; path != "" {
 			subject := cmp.Or(r.path, r.Scenario)
 			c.aliases[subject] = append(c.aliases[subject], path, r.Scenario)
 		}
 	}
 
-	gone, added := c.judgePairs(base.file.Clusters, now.file.Clusters)
+	gone, added := c.judgePairs(before, after, auditrecord.Pair(base.Clusters, now.Clusters))
 	for _, was := range gone {
 		c.reportGone(was)
 	}
 	for _, is := range added {
 		c.judgeNewCluster(is)
 	}
-	for _, item := range slices.Concat(base.file.Errors, now.file.Errors) {
+	for _, item := range slices.Concat(base.Errors, now.Errors) {
 		c.decline(Run{Scenario: item.Name.En}, NotAudited, nil, item.Text, spellLine(joinWords(item.Name.En), "unread=error"))
 	}
 	if len(c.unread) > 0 {
@@ -98,15 +100,14 @@ func (c *Comparison) reportGone(was auditedCluster) {
 
 	problem := Problem{Scenario: r.Scenario, System: r.System, Class: Regression, Failures: []string{},
 		Why: i18n.T("the cluster has gone"), acceptance: []string{r.removal()}}
-	if unread := was.findSource().Changed; len(unread) > 0 {
+	if unread := was.Source.Changed; len(unread) > 0 {
 		problem.Why, problem.at = i18n.Textf("the cluster can no longer be read: %s (%s)", unread[0].Why, unread[0].At), unread[0].At
 	}
 	c.Audited = append(c.Audited, problem)
 }
 
 // judgePairs judges the clusters that both audits have, and returns the others.
-func (c *Comparison) judgePairs(before, after []auditedCluster) (gone, added []auditedCluster) {
-	pairs := auditrecord.Pair(identifyClusters(before), identifyClusters(after))
+func (c *Comparison) judgePairs(before, after []auditedCluster, pairs []int) (gone, added []auditedCluster) {
 	for i, k := range pairs {
 		if k < 0 {
 			gone = append(gone, before[i])
@@ -123,32 +124,20 @@ func (c *Comparison) judgePairs(before, after []auditedCluster) (gone, added []a
 	return gone, added
 }
 
-// identifyClusters leaves out the findings, which count only between outlines. Those have their pairs already.
-func identifyClusters(clusters []auditedCluster) (list []auditrecord.Identity) {
-	for _, c := range clusters {
-		id := auditrecord.Identity{Model: c.Model, Name: c.Name, Files: c.Reading.Files, Record: c.Record, Source: c.findSource()}
-		for _, h := range c.Hosts {
-			id.Hosts = append(id.Hosts, h.Name)
-		}
-		list = append(list, id)
-	}
-	return list
-}
-
 // judgeNewCluster fails the critical findings of a cluster that has no baseline.
 func (c *Comparison) judgeNewCluster(now auditedCluster) {
 	p, n := &clusterPair{Comparison: c, name: now.run(), now: &now}, len(now.Findings)
 	c.clusters = append(c.clusters, p)
 	for _, f := range now.Findings {
-		if f.Severity == "critical" {
+		if f.Severity == auditrecord.Critical {
 			why := locate(i18n.Textf("the new cluster has a critical finding: %s", f.Title), f.Places...)
-			p.report(Problem{Class: Regression, Failures: []string{f.ID}, Why: why, at: cmp.Or(f.Places...).String()}, nil)
+			p.report(Problem{Class: Regression, Failures: []string{f.ID}, Why: why, at: cmp.Or(f.Places...).Short()}, nil)
 		}
 	}
 
 	// Adding a scenario is an everyday change. A stored audit, though, may only lack its baseline by mistake.
 	reason := NotAudited
-	if now.findSource().Path != "" && !slices.ContainsFunc(now.Reading.Unread, func(item auditedItem) bool { return !item.Assumed }) {
+	if now.Source.Path != "" && !slices.ContainsFunc(now.Reading.Unread, func(item auditrecord.Item) bool { return !item.Assumed }) {
 		reason = newCluster
 	}
 	why := i18n.Pluralf(n, "the cluster is new, and has %d finding", "the cluster is new, and has %d findings", n)
@@ -240,7 +229,7 @@ func (p *clusterPair) isRepair(d Difference) bool {
 // findChangedKeys returns the settings that differ. A side that omits one has what it inherits, or else the default.
 func (p *clusterPair) findChangedKeys() (keys []Difference) {
 	was, is := p.base.Record, p.now.Record
-	all := map[string]auditrecord.Setting{}
+	all := map[string]auditrecord.SimulatedSetting{}
 	maps.Copy(all, was.Settings)
 	maps.Copy(all, is.Settings)
 	for _, s := range all {
@@ -269,7 +258,7 @@ func (p *clusterPair) findChangedKeys() (keys []Difference) {
 
 // inherit gives a topic the brokers' value on the side that omits its setting. If the other side only repeats the brokers'
 // value, their key tells the whole change.
-func (p *clusterPair) inherit(d Difference, before, after auditrecord.Setting) Difference {
+func (p *clusterPair) inherit(d Difference, before, after auditrecord.SimulatedSetting) Difference {
 	name, former := strings.TrimPrefix(d.Key, "streams."+d.topic+"."), d.acceptance()
 	was := cmp.Or(p.base.Record.Inherited[name], before.Default, after.Default)
 	is := cmp.Or(p.now.Record.Inherited[name], before.Default, after.Default)
@@ -323,7 +312,7 @@ func (p *clusterPair) report(problem Problem, keys []Difference) {
 // compareFacts reports the findings from the files that only the second of two clusters has, or has for further topics.
 func (p *clusterPair) compareFacts(without, with *auditedCluster, class Class) {
 	for _, f := range with.Findings {
-		isKnown := func(o auditedFinding) bool {
+		isKnown := func(o auditrecord.Finding) bool {
 			return o.ID == f.ID && (p.unrecorded || !slices.ContainsFunc(f.Checks, func(id string) bool { return !slices.Contains(o.Checks, id) }))
 		}
 		// The first format has no hosts, and does not say which findings were simulated.
@@ -340,7 +329,7 @@ func (p *clusterPair) compareFacts(without, with *auditedCluster, class Class) {
 		further := slices.DeleteFunc(slices.Clone(with.Record.Subjects[f.ID]), func(name string) bool { return slices.Contains(known, name) })
 		if !slices.ContainsFunc(without.Findings, isKnown) {
 			why := locate(cmp.Or(abridge(f.Effects, "; "), f.Title), f.Places...)
-			p.report(Problem{Class: class, Failures: []string{f.ID}, Why: why, at: cmp.Or(f.Places...).String()}, nil)
+			p.report(Problem{Class: class, Failures: []string{f.ID}, Why: why, at: cmp.Or(f.Places...).Short()}, nil)
 		} else if known != nil && len(further) > 0 {
 			p.report(Problem{Class: class, Failures: []string{f.ID}, Why: qualify(f.Title, further)}, nil)
 		}
@@ -352,7 +341,7 @@ var exposingKeys = regexp.MustCompile(`\.(coordination|mode|slaveReadEnable|x-qu
 
 // compareDefects reports each known defect of a finding that another cluster lacks. Each is a problem of its own, so that to accept
 // one accepts no other. An audit that does not record defects is taken to have them only if nothing that decides them has changed.
-func (p *clusterPair) compareDefects(without *auditedCluster, f auditedFinding, class Class) {
+func (p *clusterPair) compareDefects(without *auditedCluster, f auditrecord.Finding, class Class) {
 	mayDiffer := p.base.Version != p.now.Version || slices.ContainsFunc(p.keys, func(d Difference) bool { return exposingKeys.MatchString(d.Key) })
 	if without.Record.PredatesDefects() && !mayDiffer {
 		return
@@ -366,7 +355,7 @@ func (p *clusterPair) compareDefects(without *auditedCluster, f auditedFinding, 
 		if i < len(f.Effects) {
 			why = f.Effects[i]
 		}
-		p.report(Problem{Class: class, Failures: []string{id}, Why: p.noteEarlierBaseline(locate(why, f.Places...)), at: cmp.Or(f.Places...).String()}, nil)
+		p.report(Problem{Class: class, Failures: []string{id}, Why: p.noteEarlierBaseline(locate(why, f.Places...)), at: cmp.Or(f.Places...).Short()}, nil)
 	}
 }
 

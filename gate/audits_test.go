@@ -17,23 +17,21 @@ import (
 type edits []func(*auditedCluster)
 
 // auditWith returns the audit of a cluster whose topic logs is down while a broker is, and whose topic orders fails over in 40 s.
-func auditWith(list edits) *Audit {
-	c := auditedCluster{Name: "shop", Model: "kafka", Hosts: []auditedHost{{Name: "a"}, {Name: "b"}}, Record: &auditrecord.Record{
-		Settings: map[string]auditrecord.Setting{}, Topics: map[string][]int{"logs": {0}, "orders": {1}},
+func auditWith(list edits) *auditrecord.Report {
+	c := auditedCluster{Name: "shop", Model: "kafka", Hosts: []auditrecord.Host{{Name: "a"}, {Name: "b"}}, Record: &auditrecord.Record{
+		Settings: map[string]auditrecord.SimulatedSetting{}, Topics: map[string][]int{"logs": {0}, "orders": {1}},
 		Effects: []auditrecord.Effect{{Failure: "dies", Kind: 1, Symptom: auditrecord.Writes, Size: 40 * second, Seeds: 1}},
 	}}
 	for _, edit := range append(edits{suffer("dies", 0, auditrecord.Writes, result.Never)}, list...) {
 		edit(&c)
 	}
 
-	a := &Audit{}
-	a.file.Clusters = []auditedCluster{c}
-	return a
+	return &auditrecord.Report{Clusters: []*auditrecord.Cluster{(*auditrecord.Cluster)(&c)}}
 }
 
 func suffer(failure string, kind int, symptom auditrecord.Symptom, size result.Number) func(*auditedCluster) {
 	return func(c *auditedCluster) {
-		c.Events = append(c.Events, auditedEvent{ID: failure, Text: i18n.Raw("it " + failure)})
+		c.Events = append(c.Events, auditrecord.Event{ID: failure, Text: i18n.Raw("it " + failure)})
 		c.Record.Effects = append(c.Record.Effects, auditrecord.Effect{Failure: failure, Kind: kind, Symptom: symptom, Size: size, Found: 1, Seeds: 1})
 	}
 }
@@ -48,19 +46,21 @@ func repeatTenTimes(found int) func(*auditedCluster) {
 
 func setKey(key string) func(*auditedCluster) {
 	return func(c *auditedCluster) {
-		c.Record.Settings[key] = auditrecord.Setting{Value: "1", Default: "3", At: "c.yaml:20"}
+		c.Record.Settings[key] = auditrecord.SimulatedSetting{Value: "1", Default: "3", At: "c.yaml:20"}
 	}
 }
 
 func find(id string, healthy bool) func(*auditedCluster) {
-	return func(c *auditedCluster) { c.Findings = append(c.Findings, auditedFinding{ID: id, Healthy: healthy}) }
+	return func(c *auditedCluster) {
+		c.Findings = append(c.Findings, auditrecord.Finding{ID: id, Healthy: healthy})
+	}
 }
 
 // unrecord moves the effects that suffer has added into their events, as in a release without records.
 func unrecord(c *auditedCluster) {
 	c.Events = nil
 	for _, e := range c.Record.Effects[1:] {
-		c.Events = append(c.Events, auditedEvent{ID: e.Failure, Writes: e.Size, Lost: e.Symptom.IsLoss(), Found: true})
+		c.Events = append(c.Events, auditrecord.Event{ID: e.Failure, Writes: e.Size, Lost: e.Symptom.IsLoss(), Found: true})
 	}
 	c.Record = nil
 }
@@ -69,22 +69,22 @@ func TestOnlyANewOrLargerProblemFailsAnAudit(t *testing.T) {
 	const writes = auditrecord.Writes
 	lose, skip := suffer("dies", 1, auditrecord.Lost, one), suffer("dies", 1, auditrecord.Skipped, one)
 	unread := func(c *auditedCluster) {
-		c.Reading.Unread = []auditedItem{{Name: i18n.Raw("a.conf"), Text: i18n.Raw("unread"), At: place{"c.yaml", 7}}}
+		c.Reading.Unread = []auditrecord.Item{{Name: i18n.Raw("a.conf"), Text: i18n.Raw("unread"), At: auditrecord.Place{File: "c.yaml", Line: 7}}}
 	}
-	unplayed := func(c *auditedCluster) { c.Events[0].Unplayed = "no effect" }
+	unplayed := func(c *auditedCluster) { c.Events[0].Unplayed = i18n.Raw("no effect") }
 	type servers = map[string][]string
 	alike := func(s servers) func(*auditedCluster) { return func(c *auditedCluster) { c.Record.Servers = s } }
-	survive := func(c *auditedCluster) { c.Events = append(c.Events, auditedEvent{ID: "dies-broker-2"}) }
+	survive := func(c *auditedCluster) { c.Events = append(c.Events, auditrecord.Event{ID: "dies-broker-2"}) }
 	stall := func(seconds result.Number) func(*auditedCluster) { return suffer("dies", 1, writes, seconds*second) }
 	stop := suffer("dies", 1, writes, result.Never)
 	foresee := func(c *auditedCluster) {
 		c.Record.Fixed = []auditrecord.Effect{{Failure: "slave-dies", Kind: 1, Symptom: writes, Size: result.Never, Found: 1}}
-		c.Events = append(c.Events, auditedEvent{ID: "slave-dies"})
+		c.Events = append(c.Events, auditrecord.Event{ID: "slave-dies"})
 	}
 	assume := func(c *auditedCluster) { c.Unseen = i18n.Raw("Existing topics were not seen.") }
 	rare := func(c *auditedCluster) { c.Record.Effects[0].Size, c.Record.Effects[0].Rare = 111*second, true }
 	inherent := func(c *auditedCluster) { c.Events[1].Inherent, c.Record.Effects[2].Found = true, 0 }
-	start := func(c *auditedCluster) { c.Events = append(c.Events, auditedEvent{ID: healthyID}) }
+	start := func(c *auditedCluster) { c.Events = append(c.Events, auditrecord.Event{ID: healthyID}) }
 	reject := func(kind int) func(*auditedCluster) { return suffer(healthyID, kind, writes, result.Never) }
 	offline := func(topics ...string) edits {
 		return edits{find("offline", true), func(c *auditedCluster) { c.Record.Subjects = map[string][]string{"offline": topics} }}
@@ -161,7 +161,7 @@ func TestOnlyANewOrLargerProblemFailsAnAudit(t *testing.T) {
 		"not by the change":    {edits{unread}, edits{unread}, "incomplete", "on both sides, a.conf: unread (c.yaml:7)"},
 		"newly not simulated":  {nil, edits{unplayed}, "regression", "could not be simulated"},
 		"not in the baseline":  {edits{unplayed}, nil, "incomplete", "the baseline could not"},
-		"a fault in the files": {nil, edits{func(c *auditedCluster) { c.Findings = []auditedFinding{{ID: "broken"}} }}, "regression", "failure=broken"},
+		"a fault in the files": {nil, edits{func(c *auditedCluster) { c.Findings = []auditrecord.Finding{{ID: "broken"}} }}, "regression", "failure=broken"},
 		"of a further topic":   {offline("logs"), offline("logs", "orders"), "regression", "for orders: "},
 		"of unrecorded topics": {offline(), offline("logs", "orders"), "ok", "found\n"},
 		"a renamed cluster":    {nil, edits{func(c *auditedCluster) { c.Name = "store" }}, "ok", "found\n"},
@@ -181,10 +181,10 @@ func TestOnlyANewOrLargerProblemFailsAnAudit(t *testing.T) {
 }
 
 func TestANewClusterFailsByACriticalFinding(t *testing.T) {
-	for severity, verdict := range map[string]string{"critical": "regression", "high": "incomplete"} {
-		now := auditWith(edits{func(c *auditedCluster) { c.Findings = []auditedFinding{{ID: "acks", Severity: severity}} }})
-		now.file.Engine = "this"
-		c := CompareAudits(&Audit{}, now)
+	for severity, verdict := range map[auditrecord.Severity]string{auditrecord.Critical: "regression", auditrecord.High: "incomplete"} {
+		now := auditWith(edits{func(c *auditedCluster) { c.Findings = []auditrecord.Finding{{ID: "acks", Severity: severity}} }})
+		now.Engine = "this"
+		c := CompareAudits(&auditrecord.Report{}, now)
 		require.Equal(t, verdict, c.Verdict)
 		require.NotContains(t, text(t, c), "different builds")
 
@@ -200,17 +200,19 @@ func TestRenamedClustersKeepTheirBaselines(t *testing.T) {
 	} {
 		weak := edits{distinguish, suffer("dies", 1, auditrecord.Writes, result.Never)}
 		base, now := auditWith(weak), auditWith(nil)
-		base.file.Clusters = append(base.file.Clusters, auditWith(nil).file.Clusters...)
-		now.file.Clusters = append(now.file.Clusters, auditWith(weak).file.Clusters...)
-		now.file.Clusters[0].Name, now.file.Clusters[1].Name = "prod", "dev"
+		base.Clusters = append(base.Clusters, auditWith(nil).Clusters...)
+		now.Clusters = append(now.Clusters, auditWith(weak).Clusters...)
+		now.Clusters[0].Name, now.Clusters[1].Name = "prod", "dev"
 		require.Empty(t, CompareAudits(base, now).Audited)
 	}
 }
 
 func TestSettingsAreComparedAsTheyAreInForce(t *testing.T) {
-	type settings = map[string]auditrecord.Setting
+	type settings = map[string]auditrecord.SimulatedSetting
 	compare := func(was, is settings) *Comparison {
-		with := func(s settings) *Audit { return auditWith(edits{func(c *auditedCluster) { c.Record.Settings = s }}) }
+		with := func(s settings) *auditrecord.Report {
+			return auditWith(edits{func(c *auditedCluster) { c.Record.Settings = s }})
+		}
 		return CompareAudits(with(was), with(is))
 	}
 
@@ -229,7 +231,7 @@ func TestAuditsOfEarlierReleasesAreCompared(t *testing.T) {
 	require.NoError(t, err)
 	require.NotEmpty(t, names)
 
-	var releases []*Audit
+	var releases []*auditrecord.Report
 	for _, name := range names {
 		data, err := os.ReadFile(name)
 		require.NoError(t, err)
@@ -242,10 +244,10 @@ func TestAuditsOfEarlierReleasesAreCompared(t *testing.T) {
 		}
 
 		sound := auditWith(nil)
-		sound.file.Clusters[0].Model = stored.file.Clusters[0].Model
+		sound.Clusters[0].Model = stored.Clusters[0].Model
 		c := CompareAudits(sound, stored)
 		require.Contains(t, strings.Join(append(c.Problems("en"), c.Warnings("en")...), "\n"), "messages are lost", name)
-		if len(stored.file.Clusters[0].Hosts) > 0 {
+		if len(stored.Clusters[0].Hosts) > 0 {
 			require.Equal(t, "regression", c.Verdict, name)
 		}
 	}
@@ -253,7 +255,7 @@ func TestAuditsOfEarlierReleasesAreCompared(t *testing.T) {
 
 func TestALineWithTheDefaultStillAcceptsAnInheritedValue(t *testing.T) {
 	own := func(c *auditedCluster) {
-		c.Record.Settings["streams.orders.replication.factor"] = auditrecord.Setting{Value: "2", Default: "3", Topic: "orders"}
+		c.Record.Settings["streams.orders.replication.factor"] = auditrecord.SimulatedSetting{Value: "2", Default: "3", Topic: "orders"}
 	}
 	inherit := func(c *auditedCluster) { c.Record.Inherited = map[string]string{"replication.factor": "1"} }
 

@@ -170,7 +170,7 @@ func (p *clusterPair) listFailures() (list []Figure) {
 
 	events := slices.Clone(p.now.Events)
 	if p.base != nil {
-		events = append(events, slices.DeleteFunc(slices.Clone(p.base.Events), func(e auditedEvent) bool { return p.now.findEvent(e.ID).ID != "" })...)
+		events = append(events, slices.DeleteFunc(slices.Clone(p.base.Events), func(e auditrecord.Event) bool { return p.now.findEvent(e.ID).ID != "" })...)
 	}
 
 	for _, e := range events {
@@ -188,7 +188,7 @@ func (p *clusterPair) listFailures() (list []Figure) {
 
 // measure returns a figure of a failure for the topic that suffers most; nil if there is no cluster, or no such run.
 func (c *auditedCluster) measure(failure, metric string) *result.Number {
-	if c == nil || c.findEvent(failure).ID == "" || c.findEvent(failure).Unplayed != "" {
+	if c == nil || c.findEvent(failure).ID == "" || !c.findEvent(failure).Unplayed.IsZero() {
 		return nil
 	}
 

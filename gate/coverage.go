@@ -4,6 +4,7 @@ import (
 	"path"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 )
 
@@ -11,14 +12,14 @@ import (
 
 // compareUnread judges what the new audit has not read. Only for a known pair of clusters does the source say whether its content has changed.
 func (p *clusterPair) compareUnread() {
-	for _, c := range p.now.findSource().Changed {
+	for _, c := range p.now.Source.Changed {
 		p.decline(Run{Scenario: c.At, System: p.name.System, at: c.At}, NotAudited, nil, c.Why, spellLine(c.Path, "unread="+c.Digest))
 	}
 
 	for _, item := range p.now.Reading.Unread {
 		id, why := "unread:"+path.Base(item.Name.En), locate(i18n.Textf(colon, item.Name, item.Text), item.At)
-		isKnown := slices.ContainsFunc(p.base.Reading.Unread, item.isSame)
-		isAlike := slices.ContainsFunc(p.base.Reading.Unread, func(was auditedItem) bool { return item.isSame(was) && was.Text == item.Text })
+		isKnown := len(p.base.findUnread(item)) > 0
+		isAlike := slices.ContainsFunc(p.base.findUnread(item), func(was auditrecord.Item) bool { return was.Text == item.Text })
 		if isAlike {
 			why = i18n.Textf("on both sides, %s", why)
 		} else if p.base.hasSetting(item.Name.En) { // a limit of a queue
@@ -27,8 +28,8 @@ func (p *clusterPair) compareUnread() {
 
 		switch {
 		case item.OverLimit || (!item.Assumed && !isKnown):
-			p.report(Problem{Class: Regression, Failures: []string{id}, Why: why, at: item.At.String()}, nil)
-		case p.now.findSource().Pair == 0 || (item.Assumed && !isAlike):
+			p.report(Problem{Class: Regression, Failures: []string{id}, Why: why, at: item.At.Short()}, nil)
+		case p.now.Source.Pair == 0 || (item.Assumed && !isAlike):
 			p.decline(p.name, NotAudited, nil, why, p.name.exemption(id))
 		default:
 			p.noteUnchanged(item)
@@ -37,8 +38,8 @@ func (p *clusterPair) compareUnread() {
 }
 
 // noteUnchanged adds an item to the footnote, unless its change was reported.
-func (p *clusterPair) noteUnchanged(item auditedItem) {
-	for _, c := range p.now.findSource().Changed {
+func (p *clusterPair) noteUnchanged(item auditrecord.Item) {
+	for _, c := range p.now.Source.Changed {
 		if c.Name == item.Name.En {
 			return
 		}
@@ -51,12 +52,12 @@ func (p *clusterPair) noteUnchanged(item auditedItem) {
 // compareUnplayed fails what the change keeps from being simulated, and names what was not before either.
 func (p *clusterPair) compareUnplayed() {
 	for _, e := range p.now.Events {
-		played := !slices.ContainsFunc(p.base.Events, func(was auditedEvent) bool { return was.ID == e.ID && was.Unplayed != "" })
-		why := i18n.Text{En: e.Unplayed, Zh: e.UnplayedZH}
+		played := !slices.ContainsFunc(p.base.Events, func(was auditrecord.Event) bool { return was.ID == e.ID && !was.Unplayed.IsZero() })
+		why := e.Unplayed
 		switch {
-		case e.Unplayed == "" && played:
+		case e.Unplayed.IsZero() && played:
 			continue
-		case e.Unplayed == "":
+		case e.Unplayed.IsZero():
 			why = i18n.Textf("the baseline could not be simulated: %s", e.Text)
 		case e.ID == healthyID:
 			why = i18n.Textf(colon, i18n.T("the cluster does not work even without a failure"), why)

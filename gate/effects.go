@@ -29,9 +29,9 @@ func familyOf(failure string) string { return hostOrZone.ReplaceAllString(failur
 
 // findCounterparts returns the events of a cluster that correspond to a failure of another one. If it has none, as when servers
 // were added, the failures of a broker stand in: a cluster that does not survive those gets no worse by a further one.
-func (c *auditedCluster) findCounterparts(e auditrecord.Effect) []auditedEvent {
-	among := func(families ...string) []auditedEvent {
-		return slices.DeleteFunc(slices.Clone(c.Events), func(event auditedEvent) bool { return !slices.Contains(families, familyOf(event.ID)) })
+func (c *auditedCluster) findCounterparts(e auditrecord.Effect) []auditrecord.Event {
+	among := func(families ...string) []auditrecord.Event {
+		return slices.DeleteFunc(slices.Clone(c.Events), func(event auditrecord.Event) bool { return !slices.Contains(families, familyOf(event.ID)) })
 	}
 
 	switch own := among(familyOf(e.Failure)); {
@@ -61,10 +61,10 @@ func (p *clusterPair) weigh(e auditrecord.Effect, own, other *auditedCluster, ki
 	if e.Symptom.IsObjection() && (!other.Record.WithObjections || len(events) == 0) { // the other audit cannot say that it lacks it
 		return absent
 	}
-	if slices.ContainsFunc(events, func(event auditedEvent) bool { return event.Unplayed != "" }) {
+	if slices.ContainsFunc(events, func(event auditrecord.Event) bool { return !event.Unplayed.IsZero() }) {
 		return absent // see compareUnplayed
 	}
-	if other.findEvent(healthyID).Unplayed != "" && !p.unrecorded { // clients could not start, so no failure was played
+	if !other.findEvent(healthyID).Unplayed.IsZero() && !p.unrecorded { // clients could not start, so no failure was played
 		return absent
 	}
 
@@ -78,7 +78,7 @@ func (p *clusterPair) weigh(e auditrecord.Effect, own, other *auditedCluster, ki
 }
 
 // weighAgainst returns how sure it is that some events of the other cluster do not explain an effect.
-func (p *clusterPair) weighAgainst(e auditrecord.Effect, own, other *auditedCluster, kind int, events ...auditedEvent) evidence {
+func (p *clusterPair) weighAgainst(e auditrecord.Effect, own, other *auditedCluster, kind int, events ...auditrecord.Event) evidence {
 	var size result.Number
 	seeds := 1
 	for _, event := range events {
@@ -138,8 +138,8 @@ func (p *clusterPair) isBeyondTiming(e auditrecord.Effect, otherSize result.Numb
 // differsInDurability reports whether anything may differ that decides if a failure can lose messages.
 func (p *clusterPair) differsInDurability() bool {
 	was, is := p.base.Record, p.now.Record
-	return (p.unrecorded && len(p.keys) > 0) || !slices.Equal(p.base.Reading.Topics, p.now.Reading.Topics) ||
-		!slices.Equal(was.Guarantees, is.Guarantees) || !slices.Equal(p.base.Hosts, p.now.Hosts) ||
+	return (p.unrecorded && len(p.keys) > 0) || !p.base.hasTopicsOf(p.now) ||
+		!slices.Equal(was.Guarantees, is.Guarantees) || !p.base.hasHostsOf(p.now) ||
 		!maps.EqualFunc(was.Topics, is.Topics, slices.Equal) ||
 		slices.ContainsFunc(p.keys, func(d Difference) bool { return d.changesRedundancy() || durabilityKeys.MatchString(d.Key) })
 }
@@ -163,7 +163,7 @@ func (p *clusterPair) findChanges(without, with *auditedCluster) (list []*change
 		follows := func(o auditrecord.Effect) bool {
 			return o.Failure == e.Failure && o.Kind == e.Kind && o.Found > 0 && o.Symptom != e.Symptom && covers(o, e)
 		}
-		if e.Found == 0 || slices.ContainsFunc(with.Record.Effects, follows) || with.findEvent(e.Failure).Unplayed != "" {
+		if e.Found == 0 || slices.ContainsFunc(with.Record.Effects, follows) || !with.findEvent(e.Failure).Unplayed.IsZero() {
 			continue
 		}
 		next := p.findAffected(e, without, with)
@@ -254,7 +254,7 @@ func (p *clusterPair) compareEffects(isWeakened bool) {
 	}
 
 	worse := p.findChanges(&allowed, p.now)
-	if solves && len(worse) > 0 && p.base.findSource().IsUnfixed {
+	if solves && len(worse) > 0 && p.base.Source.IsUnfixed {
 		p.decline(p.name, auditrecord.NeedsFixes, nil, i18n.Text{})
 		return
 	}
@@ -286,11 +286,11 @@ func (p *clusterPair) compareEffects(isWeakened bool) {
 	}
 }
 
-func (c *auditedCluster) findEvent(id string) auditedEvent {
-	if i := slices.IndexFunc(c.Events, func(e auditedEvent) bool { return e.ID == id }); i >= 0 {
+func (c *auditedCluster) findEvent(id string) auditrecord.Event {
+	if i := slices.IndexFunc(c.Events, func(e auditrecord.Event) bool { return e.ID == id }); i >= 0 {
 		return c.Events[i]
 	}
-	return auditedEvent{}
+	return auditrecord.Event{}
 }
 
 // describe words a change of a cluster by its first failure, which is the most common one.

@@ -19,11 +19,11 @@ type margins = map[string]int
 func deploy(role, machines string) func(*auditedCluster) {
 	return func(c *auditedCluster) {
 		for _, machine := range strings.Split(machines, "") {
-			h := auditedHost{Name: role + "-" + machine, Machine: machine, Coordinator: role != "broker"}
+			h := auditrecord.Host{Name: role + "-" + machine, Machine: machine, Coordinator: role != "broker"}
 			if machine == strings.ToUpper(machine) {
 				h.Zone = i18n.Raw(machine)
 			}
-			c.Hosts = append(slices.DeleteFunc(c.Hosts, func(h auditedHost) bool { return h.Machine == "" }), h)
+			c.Hosts = append(slices.DeleteFunc(c.Hosts, func(h auditrecord.Host) bool { return h.Machine == "" }), h)
 		}
 	}
 }
@@ -33,7 +33,9 @@ func tolerate(measure string, m margins) func(*auditedCluster) {
 }
 
 func TestMarginsOfServers(t *testing.T) {
-	combine := func(c *auditedCluster) { c.Record.Settings["controllers"] = auditrecord.Setting{Value: "combined"} }
+	combine := func(c *auditedCluster) {
+		c.Record.Settings["controllers"] = auditrecord.SimulatedSetting{Value: "combined"}
+	}
 	for _, c := range []struct {
 		edits edits
 		want  margins
@@ -46,7 +48,7 @@ func TestMarginsOfServers(t *testing.T) {
 		{edits{deploy("namesrv", "wxyz")}, margins{nameServers: 3}},
 	} {
 		got := margins{}
-		for measure, m := range auditWith(c.edits).file.Clusters[0].measureMargins() {
+		for measure, m := range listClusters(auditWith(c.edits))[0].measureMargins() {
 			if measure != durable {
 				got[measure] = m[""]
 			}
@@ -110,7 +112,7 @@ func TestAClusterThatToleratesFewerFailuresFails(t *testing.T) {
 
 // The audit of 0.4.0 records no margins.
 func TestAStoredAuditHasTheMarginsOfItsServers(t *testing.T) {
-	read := func() *Audit {
+	read := func() *auditrecord.Report {
 		data, err := os.ReadFile(repo.Path("cmd/internal/stored/testdata/8cd3c06d/audit.json"))
 		require.NoError(t, err)
 		a, err := ReadAudit("audit.json", data)
@@ -119,7 +121,7 @@ func TestAStoredAuditHasTheMarginsOfItsServers(t *testing.T) {
 	}
 
 	now := read()
-	c := &now.file.Clusters[0]
+	c := now.Clusters[0]
 	c.Record.Margins = auditrecord.Margins{auditrecord.Replicas: {"default.replication.factor": 0}}
 	require.Equal(t, "ok", CompareAudits(read(), now).Verdict)
 
@@ -129,7 +131,9 @@ func TestAStoredAuditHasTheMarginsOfItsServers(t *testing.T) {
 
 func TestAProblemCitesTheKeysThatDecideIt(t *testing.T) {
 	const offsets = "offsets.topic.replication.factor"
-	combine := func(c *auditedCluster) { c.Record.Settings["controllers"] = auditrecord.Setting{Value: "combined"} }
+	combine := func(c *auditedCluster) {
+		c.Record.Settings["controllers"] = auditrecord.SimulatedSetting{Value: "combined"}
+	}
 	ofThisRelease := func(c *auditedCluster) { c.Record.Subjects = map[string][]string{auditrecord.KnownDefect: {}} }
 	replicas := func(subject string, n int) edits { return edits{tolerate(auditrecord.Replicas, margins{subject: n})} }
 	changed := []string{"broker.num.io.threads", "broker." + offsets, "brokers", "nameservers", "topic.replication.factor", "zookeepers"}

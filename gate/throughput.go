@@ -26,7 +26,7 @@ func (c *Comparison) AddThroughput(list []auditrecord.Throughput, budgets []Budg
 
 	for _, p := range c.clusters {
 		i := slices.IndexFunc(list, func(t auditrecord.Throughput) bool {
-			return t.Path == p.now.findSource().Path && t.Name == p.now.Name && t.Model == p.now.Model
+			return t.Path == p.now.Source.Path && t.Name == p.now.Name && t.Model == p.now.Model
 		})
 		if i >= 0 {
 			p.throughput = &list[i]

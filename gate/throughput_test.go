@@ -32,7 +32,7 @@ func TestVerdictsOnRates(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			cluster := auditedCluster{Name: "shop", Model: "kafka", Record: &auditrecord.Record{}}
 			if c.hasDefect {
-				cluster.Findings = []auditedFinding{{ID: "defect", Healthy: true}}
+				cluster.Findings = []auditrecord.Finding{{ID: "defect", Healthy: true}}
 			}
 			comparison := &Comparison{}
 			comparison.judgeCluster(cluster, cluster)

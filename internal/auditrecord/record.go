@@ -1,4 +1,5 @@
-// Package auditrecord has what an audit records of a cluster, so that the gate can compare two audits without reading a sentence.
+// Package auditrecord declares the JSON of an audit, which package audit writes and the gate compares (report.go). Each cluster
+// has a Record, so that the gate need not read a sentence. The package stands apart so that users of the gate do not link the importer.
 package auditrecord
 
 import "github.com/mqsim/mqsim/result"
@@ -8,7 +9,7 @@ type Record struct {
 	// Scenario names the scenario that has the cluster, if one does.
 	Scenario string `json:"scenario,omitempty"`
 	// Settings has the simulated settings by their key in a scenario's system. Those of a topic or queue are streams.NAME.KEY.
-	Settings map[string]Setting `json:"settings"`
+	Settings map[string]SimulatedSetting `json:"settings"`
 	// Inherited has the values of a topic that sets nothing, where they are not the defaults.
 	Inherited map[string]string `json:"inherited,omitempty"`
 	// Topics has, for each topic or queue, the simulated kinds that stand for it; none for a temporary queue.
@@ -32,11 +33,9 @@ type Record struct {
 	Storage []Storage `json:"storage,omitempty"`
 
 	// Means is set if the extent is Tracked.
-	Means []Mean `json:"means,omitempty"`
+	Means []Mean `json:"-"`
 	// Digest is set in an Outline. Clusters with equal digests have equal effects.
-	Digest string `json:"digest,omitempty"`
-	// Source is set by compare --against, and never stored.
-	Source *Source `json:"source,omitempty"`
+	Digest string `json:"-"`
 }
 
 // AutomaticTopics is the name in Record.Topics of those that clients create by using them. It is missing if a named topic with
@@ -53,8 +52,8 @@ func (r *Record) PredatesDefects() bool {
 	return !isRecorded
 }
 
-// Setting is a value, with the file:line that sets it and the default that it replaces.
-type Setting struct {
+// SimulatedSetting is a value, with the file:line that sets it and the default that it replaces.
+type SimulatedSetting struct {
 	Value   string `json:"value"`
 	At      string `json:"at,omitempty"`
 	Default string `json:"default,omitempty"`

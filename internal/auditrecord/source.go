@@ -22,24 +22,24 @@ const NeedsFixes = "needs-fixes"
 // Source is the place of a cluster in its repository.
 type Source struct {
 	// Path names the cluster in the lines of --accept. It is one word.
-	Path string `json:"path"`
+	Path string
 	// File defines its first broker, and has the name that it had at the revision.
-	File string `json:"-"`
+	File string
 	// Pair is a number that the cluster shares with its counterpart on the other side; 0 if it has none.
-	Pair int `json:"pair"`
+	Pair int
 	// IsUnfixed says that its audit did not search for fixes.
-	IsUnfixed bool `json:"unfixed"`
+	IsUnfixed bool
 	// Changed is what the importer does not read, and what differs between the sides. For a cluster of the revision without a
 	// counterpart, it is what can no longer be read of its files.
-	Changed []Change `json:"changed"`
+	Changed []Change
 }
 
 // Change is a change of something that was not read.
 type Change struct {
-	Name string      `json:"name"`
-	At   string      `json:"at"` // file:line
-	Why  result.Text `json:"why"`
+	Name string
+	At   string // file:line
+	Why  result.Text
 	// Path names its file as Source.Path does, and Digest its new content. Together they accept this change and no later one.
-	Path   string `json:"path"`
-	Digest string `json:"digest"`
+	Path   string
+	Digest string
 }

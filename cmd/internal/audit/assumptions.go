@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
@@ -146,9 +147,9 @@ func (p *plan) wordUnseen() result.Text {
 
 // versionNote says that a finding about a setting may not hold, if the version is assumed and another one lacks the
 // setting or the default that is in effect. current are the setting's values.
-func (p *plan) versionNote(section models.Section, name string, current []Setting) result.Text {
+func (p *plan) versionNote(section models.Section, name string, current []auditrecord.Setting) result.Text {
 	if p.Version.From != importer.Assumed || !p.applies(section, name) || section == models.Topology ||
-		!slices.ContainsFunc(current, func(s Setting) bool { return s.From == importer.FromBroker }) {
+		!slices.ContainsFunc(current, func(s auditrecord.Setting) bool { return s.From == importer.FromBroker }) {
 		return result.Text{}
 	}
 	set := p.set.Table().Find(section, name)

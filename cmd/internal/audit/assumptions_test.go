@@ -9,6 +9,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
@@ -90,7 +91,7 @@ func TestABlockedPublishSaysWhetherItNeedsALongHeartbeat(t *testing.T) {
 		p := read(t, importer.Options{Nodes: 3}, "rabbitmq.conf\ndefault_queue_type = quorum")
 		p.opt.Rate = rate
 		findings := audited(t, only(p, "loses-power"), 2).Findings
-		i := slices.IndexFunc(findings, func(f Finding) bool { return f.ID == blockedPublish })
+		i := slices.IndexFunc(findings, func(f auditrecord.Finding) bool { return f.ID == blockedPublish })
 		require.GreaterOrEqual(t, i, 0)
 		require.Equal(t, rate > 0, strings.Contains(findings[i].Note.En, "the 10 s that amqp091-go requests"), findings[i].Note.En)
 	}

@@ -59,11 +59,12 @@ type Options struct {
 // Run audits clusters, one after the other. If mqsim itself fails on some, Run returns those errors together with a
 // report of the other clusters, which names them in Errors. With any other error there is no report.
 func Run(ctx context.Context, clusters []*importer.Cluster, opt Options) (*Report, error) {
-	r := &Report{Schema: Schema, Version: result.Version, Engine: mqsim.Engine(), Clusters: []*Cluster{}, gate: opt.Gate, open: opt.Open, anchor: opt.Anchor}
+	r := &Report{gate: opt.Gate, open: opt.Open, anchor: opt.Anchor}
+	r.Report = auditrecord.Report{Schema: auditrecord.Schema, Version: result.Version, Engine: mqsim.Engine(), Clusters: []*auditrecord.Cluster{}}
 	player := newPlayer(opt)
 	var bugs []error
 	for _, c := range clusters {
-		var out *Cluster
+		var out *auditrecord.Cluster
 		var err error
 		if crash := bug.Catch(func() { out, err = auditCluster(ctx, player, c) }); crash != nil {
 			err = crash
@@ -83,7 +84,7 @@ func Run(ctx context.Context, clusters []*importer.Cluster, opt Options) (*Repor
 	return r, errors.Join(bugs...)
 }
 
-func auditCluster(ctx context.Context, player *player, c *importer.Cluster) (*Cluster, error) {
+func auditCluster(ctx context.Context, player *player, c *importer.Cluster) (*auditrecord.Cluster, error) {
 	p, err := newPlan(c, player.opt)
 	if err != nil {
 		return nil, err
@@ -101,9 +102,9 @@ func auditCluster(ctx context.Context, player *player, c *importer.Cluster) (*Cl
 	return s.report(), nil
 }
 
-func (s *study) report() *Cluster {
+func (s *study) report() *auditrecord.Cluster {
 	p := s.plans[0]
-	out := &Cluster{
+	out := &auditrecord.Cluster{
 		Name: cmp.Or(p.Title, p.Name), Model: p.Model, Version: p.Version.Value, Size: p.size(),
 		Reading: p.reading(), Hosts: p.picture(), Findings: s.findings(), Events: s.events(), Unseen: p.wordUnseen(), Expected: s.wordExpected(),
 		Shorter: s.shorter, Also: s.latest().recommendations(), Design: s.latest().limits(), Assumed: p.assumed(), Unconfirmed: p.unconfirmed(),
@@ -112,12 +113,12 @@ func (s *study) report() *Cluster {
 		out.Record = s.record(out.Findings)
 	}
 	_, out.Ignored = s.knownDefects()
-	out.ignore(p)
+	applyIgnored(out, p)
 	for i := range out.Findings {
 		out.Events[0].Found = out.Events[0].Found || out.Findings[i].Healthy
 	}
 	out.Caveats = s.findHealthyRun().Caveats
-	out.Conditional = len(out.Reading.Unread) > 0 || slices.ContainsFunc(out.Findings, func(f Finding) bool { return f.ID == probablyBroken })
+	out.Conditional = len(out.Reading.Unread) > 0 || slices.ContainsFunc(out.Findings, func(f auditrecord.Finding) bool { return f.ID == probablyBroken })
 	return out
 }
 

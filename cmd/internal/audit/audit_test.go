@@ -39,7 +39,7 @@ func read(t *testing.T, opt importer.Options, files ...string) *plan {
 }
 
 // audited audits a plan, and looks for up to some fixes.
-func audited(t *testing.T, p *plan, fixes int) *Cluster {
+func audited(t *testing.T, p *plan, fixes int) *auditrecord.Cluster {
 	t.Helper()
 	s, err := examine(t.Context(), sharedPlayer, p, fixes)
 	require.NoError(t, err)
@@ -47,7 +47,7 @@ func audited(t *testing.T, p *plan, fixes int) *Cluster {
 }
 
 // summary returns "title -> fix" for each finding, and the changes that are also recommended.
-func summary(c *Cluster) (findings, also []string) {
+func summary(c *auditrecord.Cluster) (findings, also []string) {
 	for _, f := range c.Findings {
 		findings = append(findings, f.Title.En+" -> "+i18n.Join(f.Change, ", ").En)
 	}
@@ -57,11 +57,11 @@ func summary(c *Cluster) (findings, also []string) {
 	return findings, also
 }
 
-func fails(t *testing.T, c *Cluster, gate string) bool {
+func fails(t *testing.T, c *auditrecord.Cluster, gate string) bool {
 	t.Helper()
 	g, err := ParseGate(gate)
 	require.NoError(t, err)
-	return len((&Report{Clusters: []*Cluster{c}}).Failures(g, "en")) > 0
+	return len(reportOf(c).Failures(g, "en")) > 0
 }
 
 // only limits the audit of a plan to the failures whose IDs begin with one of some prefixes.
@@ -189,7 +189,7 @@ func TestFixLeavesOutWhatIsSetAlready(t *testing.T) {
 	p := read(t, importer.Options{Version: "5.3"}, rocketGroups("brokerRole=SYNC_MASTER\nflushDiskType=SYNC_FLUSH\n")...)
 	f := audited(t, only(p, "disk-lost"), 1).Findings[0]
 	require.Equal(t, "inSyncReplicas=2, "+onlySendOK, i18n.Join(f.Change, ", ").En)
-	require.Equal(t, []Setting{{Key: "inSyncReplicas", Value: "1", From: importer.FromBroker, At: f.Places[0]}}, f.Settings[:1])
+	require.Equal(t, []auditrecord.Setting{{Key: "inSyncReplicas", Value: "1", From: importer.FromBroker, At: f.Places[0]}}, f.Settings[:1])
 	require.Len(t, f.Places, 4, "the file of each broker")
 	require.True(t, f.Loss)
 }
@@ -221,7 +221,7 @@ func TestClusterThatDoesNotWorkIsTheFirstFinding(t *testing.T) {
 	c := audited(t, readCase(t, importer.Options{Nodes: 3, Version: "2.8"}, "groups-cannot-commit.properties")[0], 1)
 	f := c.Findings[0]
 	require.True(t, f.Healthy)
-	require.Equal(t, Critical, f.Severity)
+	require.Equal(t, auditrecord.Critical, f.Severity)
 	require.Contains(t, f.Effects[0].En, "consumer groups never work")
 	require.Contains(t, f.Cause.En, "min.insync.replicas")
 	require.Equal(t, "offsets.topic.replication.factor=3", f.Change[0].En)
@@ -392,13 +392,14 @@ func TestFindingsFromTheFiles(t *testing.T) {
 
 	found := read(t, importer.Options{Nodes: 1}, single+"offsets.topic.replication.factor=1\ndefault.replication.factor=3\n")
 	require.Equal(t, []string{"too-few-brokers"}, ids(found))
-	require.Contains(t, found.reading().Settings, Setting{Key: defaultFactor, Value: "3", From: importer.FromFile, At: Place{"server.properties", 4, 1}})
+	require.Contains(t, found.reading().Settings,
+		auditrecord.Setting{Key: defaultFactor, Value: "3", From: importer.FromFile, At: auditrecord.Place{File: "server.properties", Line: 4, Column: 1}})
 
 	small := "mq.yaml\napiVersion: rabbitmq.com/v1beta1\nkind: RabbitmqCluster\nmetadata: {name: mq}\nspec: {persistence: {storage: %s}}\n"
 	tight := read(t, importer.Options{}, fmt.Sprintf(small, "1Gi"))
 	require.Equal(t, []string{diskLimit}, ids(tight), "the operator wants 2 GB free")
-	report := &Report{Clusters: []*Cluster{{Findings: tight.latentFaults()}}}
-	require.Equal(t, High, report.Clusters[0].Findings[0].severity(), "not critical: the storage may not enforce the size")
+	report := reportOf(&auditrecord.Cluster{Findings: tight.latentFaults()})
+	require.Equal(t, auditrecord.High, severityOf(&report.Clusters[0].Findings[0]), "not critical: the storage may not enforce the size")
 	require.Len(t, report.Failures(&Gate{Outage: 1}, "en"), 1)
 	require.Empty(t, report.Failures(&Gate{Loss: true}, "en"))
 	require.Empty(t, ids(read(t, importer.Options{}, fmt.Sprintf(small, "5Gi"))))
@@ -518,9 +519,9 @@ services:
 		"k.yaml\napiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nspec: {kafka: {version: 4.0.0, replicas: 3}, zookeeper: {replicas: 3}}\n": true,
 		"broker.conf\n" + dledger: false,
 	} {
-		c := &Cluster{Findings: read(t, importer.Options{}, file).presentFaults()}
+		c := &auditrecord.Cluster{Findings: read(t, importer.Options{}, file).presentFaults()}
 		require.NotEmpty(t, c.Findings, file)
-		require.Equal(t, map[bool]Severity{true: Critical, false: High}[certain], c.Findings[0].severity(), file)
+		require.Equal(t, map[bool]auditrecord.Severity{true: auditrecord.Critical, false: auditrecord.High}[certain], severityOf(&c.Findings[0]), file)
 		require.Equal(t, certain, fails(t, c, "loss"), file)
 		require.Equal(t, certain, fails(t, c, "outage=1h"), file)
 	}
@@ -536,7 +537,7 @@ func TestFirstFindingIsAboutTheConfiguredTopics(t *testing.T) {
 func TestAdviceNamesTheStrimziThatAcceptsIt(t *testing.T) {
 	const name = "broker.session.timeout.ms"
 	p := read(t, importer.Options{}, "kafka.yaml\napiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nspec: {kafka: {version: 3.9.0, replicas: 3}}")
-	require.Contains(t, p.spell(change{models.Broker, name, "4000"}, Setting{Key: name}).En, "needs Strimzi 0.48")
+	require.Contains(t, p.spell(change{models.Broker, name, "4000"}, auditrecord.Setting{Key: name}).En, "needs Strimzi 0.48")
 }
 
 func TestLimitsNameOnlyTheMinISRInUse(t *testing.T) {
@@ -558,7 +559,7 @@ func TestDefaultOfAnsibleIsNoChartDefault(t *testing.T) {
 	inv, err := importer.Read([]importer.File{{Name: "hosts.yml", Data: []byte("kafka_broker: {hosts: {a: {}, b: {}}}")}}, importer.Options{})
 	require.NoError(t, err)
 	p := &plan{Cluster: inv.Clusters[0]}
-	require.Equal(t, "the default of cp-ansible", p.settingFrom(p.Setting(models.Broker, "offsets.topic.replication.factor")).source.En)
+	require.Equal(t, "the default of cp-ansible", p.settingFrom(p.Setting(models.Broker, "offsets.topic.replication.factor")).DefaultOf.En)
 }
 
 func TestUndeclaredQueuesKeepACatchAllPolicy(t *testing.T) {
@@ -572,11 +573,11 @@ func TestUndeclaredQueuesKeepACatchAllPolicy(t *testing.T) {
 }
 
 func TestDefaultOfAnUnknownImageIsNoCertainFault(t *testing.T) {
-	for more, want := range map[string]Severity{"": Medium, "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=3": Critical} {
+	for more, want := range map[string]auditrecord.Severity{"": auditrecord.Medium, "KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR=3": auditrecord.Critical} {
 		p := read(t, importer.Options{}, "compose.yaml\nservices:\n  k: {image: own/kafka, environment: [KAFKA_ZOOKEEPER_CONNECT=z.example, "+more+"]}")
 		f := p.tooFewBrokers()[0]
-		require.Equal(t, want, f.severity())
-		require.Equal(t, want == Critical, f.Healthy)
+		require.Equal(t, want, severityOf(&f))
+		require.Equal(t, want == auditrecord.Critical, f.Healthy)
 	}
 }
 

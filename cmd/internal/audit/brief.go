@@ -3,6 +3,7 @@ package audit
 import (
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/result"
 )
@@ -10,9 +11,9 @@ import (
 // maxExamples is how many entries of a list a brief report shows.
 const maxExamples = 3
 
-// brief returns the view without -v: the verdict, each finding with its place and fix, and what was and was not read.
-func (c *Cluster) brief(t translator) *view {
-	v, r := c.view(t), &c.Reading
+// briefViewOf returns the view without -v: the verdict, each finding with its place and fix, and what was and was not read.
+func briefViewOf(c *auditrecord.Cluster, t translator) *view {
+	v, r := viewOf(c, t), &c.Reading
 	v.Reading, v.Failures = nil, grid{}
 	for i := range v.Findings {
 		f := &v.Findings[i]
@@ -32,9 +33,9 @@ func (c *Cluster) brief(t translator) *view {
 		more = i18n.Pluralf(n, "%s, and %d recommendation that was not simulated", "%s, and %d recommendations that were not simulated", more, n)
 	}
 	v.Notes = slices.Concat(
-		t.examples(inconclusiveTitle, c.inconclusive()), t.sentence("Read", i18n.Join(raw(t.atMost(maxListed, r.Files)), ", ")),
+		t.examples(inconclusiveTitle, listInconclusive(c)), t.sentence("Read", i18n.Join(raw(t.atMost(maxListed, r.Files)), ", ")),
 		t.sentence("Skipped", abridged(namesOf(r.Skipped))),
-		t.examples("Not read", r.omitted(false)), t.examples("Uncertain", r.omitted(true)), t.examples("Warnings about the files", r.Warnings),
+		t.examples("Not read", listOmitted(r, false)), t.examples("Uncertain", listOmitted(r, true)), t.examples("Warnings about the files", r.Warnings),
 		t.sentence("Ignored", i18n.Join(namesOf(c.Ignored), ", ")),
 		t.sentence("Limits of the simulation", caveats...), v.Essential,
 		t.sentence("More", more))
@@ -52,27 +53,27 @@ func (t translator) atMost(n int, lines []string) []string {
 const andMore i18n.Msg = "and %d more"
 
 // examples lists the first few items. Those about which the same is said count as one, with the place of the first.
-func (t translator) examples(label i18n.Msg, items []Item) []section {
-	var shown []Item
+func (t translator) examples(label i18n.Msg, items []auditrecord.Item) []section {
+	var shown []auditrecord.Item
 	rest := len(items)
-	groups := grouped(items, func(item Item) result.Text { return item.Text })
+	groups := grouped(items, func(item auditrecord.Item) result.Text { return item.Text })
 	for _, alike := range groups[:min(len(groups), maxExamples)] {
 		first := alike[0]
-		if slices.ContainsFunc(alike, func(item Item) bool { return item.ID != first.ID }) {
+		if slices.ContainsFunc(alike, func(item auditrecord.Item) bool { return item.ID != first.ID }) {
 			first.ID = ""
 		}
 		first.Name = abridged(namesOf(alike))
 		shown, rest = append(shown, first), rest-len(alike)
 	}
 	if rest > 0 {
-		shown = append(shown, Item{Name: i18n.Textf(andMore, rest)})
+		shown = append(shown, auditrecord.Item{Name: i18n.Textf(andMore, rest)})
 	}
 	return t.list(label, shown)
 }
 
 // namesOf returns the distinct names of items.
-func namesOf(items []Item) (names []result.Text) {
-	for _, namesakes := range grouped(items, func(item Item) result.Text { return item.Name }) {
+func namesOf(items []auditrecord.Item) (names []result.Text) {
+	for _, namesakes := range grouped(items, func(item auditrecord.Item) result.Text { return item.Name }) {
 		names = append(names, namesakes[0].Name)
 	}
 	return names

@@ -9,20 +9,21 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/result"
 )
 
 // unsimulated returns the report of what follows from the files of a plan alone.
 func unsimulated(p *plan) *Report {
 	findings := slices.Concat(p.presentFaults(), p.missingVolumes(), p.latentFaults())
-	c := &Cluster{Name: p.Name, Size: p.size(), Reading: p.reading(), Findings: findings, Assumed: p.assumed()}
-	c.ignore(p)
-	return &Report{Schema: Schema, Clusters: []*Cluster{c}}
+	c := &auditrecord.Cluster{Name: p.Name, Size: p.size(), Reading: p.reading(), Findings: findings, Assumed: p.assumed()}
+	applyIgnored(c, p)
+	return reportOf(c)
 }
 
 func TestThreeFindingsFitInSixtyLines(t *testing.T) {
 	c := audited(t, read(t, importer.Options{Nodes: 3}, asItComes), maxFixes)
-	page := rendered(t, &Report{Clusters: []*Cluster{c}}, "table", "en")
+	page := rendered(t, reportOf(c), "table", "en")
 	require.Regexp(t, `^3 findings: 2 critical, 1 high\.`, page)
 	require.LessOrEqual(t, strings.Count(page, "\n"), 60, page)
 }
@@ -44,7 +45,7 @@ func TestOneBrokerBehindIsOneSentence(t *testing.T) {
 func TestRepeatedOmissionsAreCounted(t *testing.T) {
 	r := cleanSample()
 	for i := range 100 {
-		item := Item{Name: name(fmt.Sprint("f", i)), Text: name(fmt.Sprint("reason ", i%10))}
+		item := auditrecord.Item{Name: name(fmt.Sprint("f", i)), Text: name(fmt.Sprint("reason ", i%10))}
 		r.Clusters[0].Reading.Unread = append(r.Clusters[0].Reading.Unread, item)
 	}
 	require.Contains(t, rendered(t, r, "table", "en"), "  f2, f12 and 8 others: reason 2\n  and 70 more\n")
@@ -75,8 +76,9 @@ func TestWhatIsIgnoredFailsNoGateAndIsNamed(t *testing.T) {
 func TestLossWithoutConfirms(t *testing.T) {
 	p := read(t, importer.Options{Nodes: 3}, "rabbitmq.conf\nheartbeat = 10", "application.properties\nspring.rabbitmq.publisher-confirm-type=none")
 	require.Equal(t, "messages that were sent without confirms are lost", problem{effect: effect{symptom: lost}}.sentence(p).En)
-	c := &Cluster{Unconfirmed: p.unconfirmed(), Findings: sample().Clusters[0].Findings, Events: []Event{{Lost: true, WritesAfter: result.Int(20)}}}
-	table := c.failureGrid("en")
+	c := &auditrecord.Cluster{Unconfirmed: p.unconfirmed(), Findings: sample().Clusters[0].Findings,
+		Events: []auditrecord.Event{{Lost: true, WritesAfter: result.Int(20)}}}
+	table := failureGridOf(c, "en")
 	require.Equal(t, "unnoticed -> 20 s", table.Rows[0][1])
 	require.NotContains(t, fmt.Sprint(table.Legend), "lengthen")
 }

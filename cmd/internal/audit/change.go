@@ -11,6 +11,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/advice/migration"
 	"github.com/mqsim/mqsim/internal/advice/spelling"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/shell"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
@@ -40,7 +41,7 @@ type edit struct {
 	change
 	source  string // the entry of the mitigation that requires it
 	text    result.Text
-	current []Setting // never empty
+	current []auditrecord.Setting // never empty
 	note    result.Text
 }
 
@@ -125,13 +126,13 @@ func (p *plan) changeSetting(c change) []edit {
 		return nil
 	}
 	value, _, _ := p.set.Table().Find(c.section, c.name).Parse(c.value)
-	current := slices.DeleteFunc(p.settings(c.section, c.name), func(s Setting) bool { return s.Value == value })
+	current := slices.DeleteFunc(p.settings(c.section, c.name), func(s auditrecord.Setting) bool { return s.Value == value })
 	if len(current) == 0 {
 		return nil
 	}
 	e := edit{change: c, current: current, text: p.spell(c, current[0])}
 	if c.name == blockedPublish { // no library has such a setting
-		e.current = []Setting{{}}
+		e.current = []auditrecord.Setting{{}}
 	}
 	if c.section == models.Broker && c.name == minISR && p.usesELR() {
 		p.Controllers = replaced(p.Controllers, minISR, c.value)
@@ -157,7 +158,7 @@ func (p *plan) checkStatuses(c change) []edit {
 		return nil
 	}
 	p.Cluster = p.With(c.section, c.name, c.value)
-	return []edit{{change: c, current: []Setting{{}}, text: spelling.Change{Section: c.section, Name: c.name, Value: c.value}.Action()}}
+	return []edit{{change: c, current: []auditrecord.Setting{{}}, text: spelling.Change{Section: c.section, Name: c.name, Value: c.value}.Action()}}
 }
 
 func clusterMinISR(value string) string {
@@ -183,7 +184,7 @@ func (p *plan) locate(edits []edit) result.Text {
 }
 
 // nameFile says where a setting is written if that is not at its place in the files, and returns the zero Text otherwise.
-func (p *plan) nameFile(name string, s Setting) result.Text {
+func (p *plan) nameFile(name string, s auditrecord.Setting) result.Text {
 	inManifest := slices.Contains([]string{".yml", ".yaml"}, filepath.Ext(s.At.File)) && len(p.Reading.Servers) > 0
 	switch {
 	case inManifest && slices.Contains(strings.Split(filepath.ToSlash(s.At.File), "/"), "templates"):
@@ -197,7 +198,7 @@ func (p *plan) nameFile(name string, s Setting) result.Text {
 }
 
 // spell writes the change of a setting with the key that the files use.
-func (p *plan) spell(c change, current Setting) result.Text {
+func (p *plan) spell(c change, current auditrecord.Setting) result.Text {
 	inSpring, change := p.SpellClient(c.section, c.name, c.value), spelling.Change{Section: c.section, Name: c.name, Value: c.value}
 	if inSpring != "" && (current.Key == c.name || c.name == "confirms") {
 		return verbatim(inSpring)
@@ -227,7 +228,7 @@ func (p *plan) spell(c change, current Setting) result.Text {
 // changeTopology changes the version, the mode or the number of some servers.
 func (p *plan) changeTopology(c change) []edit {
 	if c.name == "version" {
-		e := edit{change: c, current: []Setting{p.version()}, text: counted(c.name, c.value)}
+		e := edit{change: c, current: []auditrecord.Setting{p.version()}, text: counted(c.name, c.value)}
 		p.Version = importer.Value{Name: c.name, Value: c.value}
 		return []edit{e}
 	}
@@ -393,7 +394,7 @@ func (p *plan) spread(c change) edit {
 // separate gives each server a machine of its own.
 func (p *plan) separate(c change) edit {
 	p.Together, p.separated = p.zones(), true
-	return edit{change: c, text: i18n.T("a separate machine for each server"), current: []Setting{{At: placeOf(p.At)}}}
+	return edit{change: c, text: i18n.T("a separate machine for each server"), current: []auditrecord.Setting{{At: placeOf(p.At)}}}
 }
 
 // example returns the name of one topic or queue of the kind.

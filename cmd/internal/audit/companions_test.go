@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 )
 
@@ -24,7 +25,7 @@ services:
 	// With the default of 3, another finding advises to lower it.
 	for _, offsets := range []string{"", "      KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1\n"} {
 		findings := audited(t, only(read(t, importer.Options{}, service+offsets), "disk-lost"), maxFixes).Findings
-		i := slices.IndexFunc(findings, func(f Finding) bool { return f.ID == "servers" })
+		i := slices.IndexFunc(findings, func(f auditrecord.Finding) bool { return f.ID == "servers" })
 		require.GreaterOrEqual(t, i, 0, findings)
 
 		require.Contains(t, findings[i].Plan.Goal.En, "3 ZooKeeper servers")

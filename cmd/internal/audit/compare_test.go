@@ -13,22 +13,23 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/gate"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/report"
 )
 
 // This file gives the audits of changed files to the gate.
 
-func store(t *testing.T, c *Cluster) *gate.Audit {
+func store(t *testing.T, c *auditrecord.Cluster) *auditrecord.Report {
 	var b bytes.Buffer
-	require.NoError(t, (&Report{Schema: Schema, Clusters: []*Cluster{c}}).Write(&b, "json", report.Options{}))
+	require.NoError(t, reportOf(c).Write(&b, "json", report.Options{}))
 	a, err := gate.ReadAudit("audit.json", b.Bytes())
 	require.NoError(t, err)
 	return a
 }
 
 // compareAudits returns the gate's report. It requires that the lines which a failed gate prints make it pass.
-func compareAudits(t *testing.T, base, now *Cluster) (fails bool, text string) {
+func compareAudits(t *testing.T, base, now *auditrecord.Cluster) (fails bool, text string) {
 	judge := func(lines string) (bool, string) {
 		accepted, err := gate.ParseAccepted("printed", lines)
 		require.NoError(t, err)
@@ -203,7 +204,7 @@ func drawDeployment(seed int) (d, grown *deployment) {
 // Fixes build on each other, so each is applied with those before it. A further server is no fix, but weakens nothing either.
 func TestOwnFixesPassTheGateAndPrintedLinesAcceptTheirReversal(t *testing.T) {
 	testflag.Long(t)
-	examineFiles := func(t *testing.T, d *deployment, fixes int) *Cluster {
+	examineFiles := func(t *testing.T, d *deployment, fixes int) *auditrecord.Cluster {
 		_, p := d.read(t)
 		if !testflag.Exhaustive() {
 			only(p, "dies", "loses-power", "disk-lost", "slave-dies", laggingID)
@@ -233,7 +234,7 @@ func TestOwnFixesPassTheGateAndPrintedLinesAcceptTheirReversal(t *testing.T) {
 }
 
 func TestATopicThatOmitsASettingHasTheBrokersValue(t *testing.T) {
-	examine := func(config, spec string) *Cluster {
+	examine := func(config, spec string) *auditrecord.Cluster {
 		return audited(t, only(read(t, importer.Options{}, `kafka.yaml
 apiVersion: kafka.strimzi.io/v1beta2
 kind: Kafka
@@ -294,7 +295,7 @@ func TestRemovingAManagedResourceFailsTheGate(t *testing.T) {
 			fmt.Sprintf(queue, "durable: true, vhost: eu"), true},
 		"one with Terraform": {"main.tf\n" + terraform("mail"), terraform("orders"), true},
 	} {
-		outline := func(text string) *Cluster {
+		outline := func(text string) *auditrecord.Cluster {
 			out, err := read(t, importer.Options{}, text).outline()
 			require.NoError(t, err, name)
 			return out

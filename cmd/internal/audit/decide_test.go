@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/result"
@@ -15,38 +16,42 @@ import (
 // The tests of this file decide on plain data, and run no simulation.
 
 func TestVerdictGivesAnAllClearOnlyWithoutFindingsAndDoubts(t *testing.T) {
-	unread := func(item Item) Reading {
+	unread := func(item auditrecord.Item) auditrecord.Reading {
 		item.Name = i18n.Raw("a.conf")
-		return Reading{Unread: []Item{item}}
+		return auditrecord.Reading{Unread: []auditrecord.Item{item}}
 	}
-	event := func(e Event) []Event {
+	event := func(e auditrecord.Event) []auditrecord.Event {
 		e.Text = i18n.Raw("it fails")
-		return []Event{e}
+		return []auditrecord.Event{e}
 	}
 	const clear = "Nothing found: no simulated failure loses an acknowledged message or causes an outage of more than a minute."
 	for _, c := range []struct {
-		cluster     Cluster
+		cluster     auditrecord.Cluster
 		level, text string
 	}{
-		{Cluster{}, "clean", clear},
-		{Cluster{Ignored: []Item{{}}}, "clean", clear + " 1 check was ignored."},
-		{Cluster{Events: event(Event{Inherent: true, Lost: true})}, "clean", clear + " This does not count the loss and the outage if it fails."},
-		{Cluster{Events: event(Event{LossOnly: true})}, "clean", clear + " This does not count the outage if it fails."},
-		{Cluster{Events: event(Event{Inherent: true, Reads: longOutage + 1})}, "clean", clear + " This does not count the outage if it fails."},
-		{Cluster{Events: event(Event{Inherent: true, Reads: longOutage})}, "clean", clear},
-		{Cluster{Events: event(Event{Lost: true, Reads: result.Never})}, "clean", clear},
-		{Cluster{Events: event(Event{Unplayed: "why"})}, "high", "No verdict: some failures could not be simulated."},
-		{Cluster{Reading: unread(Item{OverLimit: true})}, "high", "No verdict: a part of the configuration exceeds a limit of mqsim and was left out."},
-		{Cluster{Reading: unread(Item{})}, "medium", "Nothing found in what was read. This result is conditional: a.conf was not read and can change it."},
-		{Cluster{Reading: unread(Item{Assumed: true})}, "medium",
+		{auditrecord.Cluster{}, "clean", clear},
+		{auditrecord.Cluster{Ignored: []auditrecord.Item{{}}}, "clean", clear + " 1 check was ignored."},
+		{auditrecord.Cluster{Events: event(auditrecord.Event{Inherent: true, Lost: true})}, "clean",
+			clear + " This does not count the loss and the outage if it fails."},
+		{auditrecord.Cluster{Events: event(auditrecord.Event{LossOnly: true})}, "clean", clear + " This does not count the outage if it fails."},
+		{auditrecord.Cluster{Events: event(auditrecord.Event{Inherent: true, Reads: longOutage + 1})}, "clean",
+			clear + " This does not count the outage if it fails."},
+		{auditrecord.Cluster{Events: event(auditrecord.Event{Inherent: true, Reads: longOutage})}, "clean", clear},
+		{auditrecord.Cluster{Events: event(auditrecord.Event{Lost: true, Reads: result.Never})}, "clean", clear},
+		{auditrecord.Cluster{Events: event(auditrecord.Event{Unplayed: i18n.Raw("why")})}, "high", "No verdict: some failures could not be simulated."},
+		{auditrecord.Cluster{Reading: unread(auditrecord.Item{OverLimit: true})}, "high",
+			"No verdict: a part of the configuration exceeds a limit of mqsim and was left out."},
+		{auditrecord.Cluster{Reading: unread(auditrecord.Item{})}, "medium",
+			"Nothing found in what was read. This result is conditional: a.conf was not read and can change it."},
+		{auditrecord.Cluster{Reading: unread(auditrecord.Item{Assumed: true})}, "medium",
 			"Nothing found in what was simulated. This result is conditional: the real cluster can differ in what is listed as uncertain."},
-		{Cluster{Findings: []Finding{{}, {Loss: true}}}, "critical", "2 findings: 1 critical, 1 medium."},
-		{Cluster{Unseen: i18n.Raw("Unseen.")}, "medium", clear + " Unseen."},
-		{Cluster{Events: []Event{{Seeds: 10}, {ID: healthyID, Seeds: 1}}}, "clean", clear + " Each failure ran with 10 seeds."},
-		{Cluster{Events: []Event{{Seeds: 10}, {Seeds: 1}}}, "clean", clear},
-		{Cluster{Events: []Event{{Seeds: 10}, {Inherent: true, Seeds: 1}}}, "clean", clear + " Each failure ran with 10 seeds."},
+		{auditrecord.Cluster{Findings: []auditrecord.Finding{{}, {Loss: true}}}, "critical", "2 findings: 1 critical, 1 medium."},
+		{auditrecord.Cluster{Unseen: i18n.Raw("Unseen.")}, "medium", clear + " Unseen."},
+		{auditrecord.Cluster{Events: []auditrecord.Event{{Seeds: 10}, {ID: healthyID, Seeds: 1}}}, "clean", clear + " Each failure ran with 10 seeds."},
+		{auditrecord.Cluster{Events: []auditrecord.Event{{Seeds: 10}, {Seeds: 1}}}, "clean", clear},
+		{auditrecord.Cluster{Events: []auditrecord.Event{{Seeds: 10}, {Inherent: true, Seeds: 1}}}, "clean", clear + " Each failure ran with 10 seeds."},
 	} {
-		text, level := c.cluster.verdict("en")
+		text, level := wordVerdict(&c.cluster, "en")
 		require.Equal(t, []string{c.level, c.text}, []string{level, text})
 	}
 }
@@ -71,39 +76,45 @@ func TestVerdictOfAGateIsReadFromItsWords(t *testing.T) {
 func TestVerdictOfEachGate(t *testing.T) {
 	limit := result.Int(30)
 	gates := []*Gate{{Findings: true}, {Loss: true}, {Outage: limit}, {Uncertain: true}}
-	finding := func(f Finding) Cluster { return Cluster{Findings: []Finding{f}} }
-	event := func(e Event) Cluster { return Cluster{Events: []Event{e}} }
+	finding := func(f auditrecord.Finding) auditrecord.Cluster {
+		return auditrecord.Cluster{Findings: []auditrecord.Finding{f}}
+	}
+	event := func(e auditrecord.Event) auditrecord.Cluster {
+		return auditrecord.Cluster{Events: []auditrecord.Event{e}}
+	}
 	for name, c := range map[string]struct {
-		cluster Cluster
+		cluster auditrecord.Cluster
 		fails   string // a letter for each gate that fails: findings, loss, outage, uncertain
 	}{
-		"broken without a failure": {finding(Finding{Healthy: true}), "flou"},
-		"loss":                     {finding(Finding{Loss: true}), "flou"},
-		"does not recover":         {finding(Finding{Severity: High, hasObjection: true}), "flou"},
-		"disk limit":               {finding(Finding{ID: diskLimit}), "fo"},
-		"probable fault":           {finding(Finding{Outage: result.Never}), "fu"},
-		"simulated outage":         {finding(Finding{Outage: result.Never, Failures: []string{"kill"}}), "f"},
-		"replica out of sync":      {finding(Finding{ID: outOfSyncID}), "f"},
-		"unread":                   {Cluster{Reading: Reading{Unread: []Item{{}}}}, "u"},
-		"over a limit":             {Cluster{Reading: Reading{Unread: []Item{{OverLimit: true}}}}, "flou"},
-		"long outage":              {event(Event{Reads: limit + 1}), "o"},
-		"outage at the limit":      {event(Event{Writes: limit}), ""},
-		"inherent outage":          {event(Event{Writes: result.Never, Inherent: true}), ""},
-		"necessary outage":         {event(Event{Writes: result.Never, LossOnly: true}), ""},
-		"not simulated":            {event(Event{Writes: result.Never, Unplayed: "why"}), "flou"},
+		"broken without a failure": {finding(auditrecord.Finding{Healthy: true}), "flou"},
+		"loss":                     {finding(auditrecord.Finding{Loss: true}), "flou"},
+		"does not recover":         {finding(auditrecord.Finding{Severity: auditrecord.High, HasObjection: true}), "flou"},
+		"disk limit":               {finding(auditrecord.Finding{ID: diskLimit}), "fo"},
+		"probable fault":           {finding(auditrecord.Finding{Outage: result.Never}), "fu"},
+		"simulated outage":         {finding(auditrecord.Finding{Outage: result.Never, Failures: []string{"kill"}}), "f"},
+		"replica out of sync":      {finding(auditrecord.Finding{ID: outOfSyncID}), "f"},
+		"unread":                   {auditrecord.Cluster{Reading: auditrecord.Reading{Unread: []auditrecord.Item{{}}}}, "u"},
+		"over a limit":             {auditrecord.Cluster{Reading: auditrecord.Reading{Unread: []auditrecord.Item{{OverLimit: true}}}}, "flou"},
+		"long outage":              {event(auditrecord.Event{Reads: limit + 1}), "o"},
+		"outage at the limit":      {event(auditrecord.Event{Writes: limit}), ""},
+		"inherent outage":          {event(auditrecord.Event{Writes: result.Never, Inherent: true}), ""},
+		"necessary outage":         {event(auditrecord.Event{Writes: result.Never, LossOnly: true}), ""},
+		"not simulated":            {event(auditrecord.Event{Writes: result.Never, Unplayed: i18n.Raw("why")}), "flou"},
 	} {
 		fails := ""
 		for i, g := range gates {
-			lines := (&Report{Clusters: []*Cluster{&c.cluster}}).Failures(g, "en")
+			lines := reportOf(&c.cluster).Failures(g, "en")
 			require.LessOrEqual(t, len(lines), 1, name)
 			fails += "flou"[i : i+len(lines)]
 		}
 		require.Equal(t, c.fails, fails, name)
 
-		all, _ := junitOf(t, &Report{Clusters: []*Cluster{&c.cluster}, gate: gates[0]})
+		r := reportOf(&c.cluster)
+		r.gate = gates[0]
+		all, _ := junitOf(t, r)
 		require.Equal(t, strings.HasPrefix(fails, "f"), all.Failures+all.Errors > 0, "%s: JUnit agrees with the default gate", name)
 	}
-	require.Equal(t, "down until the failure is repaired", gates[2].excessOutage(&Event{Writes: result.Never}).En)
+	require.Equal(t, "down until the failure is repaired", gates[2].excessOutage(&auditrecord.Event{Writes: result.Never}).En)
 }
 
 func suffering(effects map[symptom]result.Number) *outcome {

@@ -17,7 +17,7 @@ import (
 type defect struct {
 	// id is what Options.Ignore takes. The model's quirk of that name has the versions, the description and the source.
 	id       string
-	severity Severity
+	severity auditrecord.Severity
 	// exposed reports whether the configuration lets it do harm; nil if any does.
 	exposed func(*plan) bool
 	// protected reports whether the cluster has the protection that the defect undermines; nil if it concerns any cluster.
@@ -29,43 +29,43 @@ type defect struct {
 
 var defects = map[string][]defect{
 	kafka: {
-		{id: "truncate-hw", severity: Critical, protected: (*plan).hasFollowers},
-		{id: "truncate-kip101", severity: Critical, protected: (*plan).hasFollowers},
-		{id: "no-epoch-on-become-leader", severity: Critical, protected: (*plan).hasFollowers},
-		{id: "isr-expand-hw-only", severity: Critical, protected: (*plan).hasFollowers},
-		{id: "skip-truncate-same-leader", severity: Critical, protected: (*plan).hasFollowers},
-		{id: "no-fetch-epoch-fencing", severity: Critical, protected: (*plan).hasFollowers},
-		{id: "offset-reset-on-leader-move", severity: Critical, protected: (*plan).hasFollowers},
-		{id: "hw-checkpoint-lost", severity: Critical, protected: (*plan).hasFollowers},
-		{id: "stale-alter-partition", severity: Critical, exposed: (*plan).usesKRaft, protected: (*plan).hasFollowers},
-		{id: "no-dir-fsync", severity: Critical, protected: (*plan).flushesLogs},
-		{id: "zombie-controller", severity: High, protected: (*plan).hasFollowers},
-		{id: "missed-bounce", severity: High, protected: (*plan).hasFollowers},
-		{id: "exit-on-ahead", severity: High, protected: (*plan).hasFollowers},
-		{id: "zk-cached-version-loop", severity: High, protected: (*plan).hasFollowers},
-		{id: "clean-marker-deleted-late", severity: High},
-		{id: "follower-rejects-large-batch", severity: High, protected: (*plan).hasFollowers, own: &models.Quirk{
+		{id: "truncate-hw", severity: auditrecord.Critical, protected: (*plan).hasFollowers},
+		{id: "truncate-kip101", severity: auditrecord.Critical, protected: (*plan).hasFollowers},
+		{id: "no-epoch-on-become-leader", severity: auditrecord.Critical, protected: (*plan).hasFollowers},
+		{id: "isr-expand-hw-only", severity: auditrecord.Critical, protected: (*plan).hasFollowers},
+		{id: "skip-truncate-same-leader", severity: auditrecord.Critical, protected: (*plan).hasFollowers},
+		{id: "no-fetch-epoch-fencing", severity: auditrecord.Critical, protected: (*plan).hasFollowers},
+		{id: "offset-reset-on-leader-move", severity: auditrecord.Critical, protected: (*plan).hasFollowers},
+		{id: "hw-checkpoint-lost", severity: auditrecord.Critical, protected: (*plan).hasFollowers},
+		{id: "stale-alter-partition", severity: auditrecord.Critical, exposed: (*plan).usesKRaft, protected: (*plan).hasFollowers},
+		{id: "no-dir-fsync", severity: auditrecord.Critical, protected: (*plan).flushesLogs},
+		{id: "zombie-controller", severity: auditrecord.High, protected: (*plan).hasFollowers},
+		{id: "missed-bounce", severity: auditrecord.High, protected: (*plan).hasFollowers},
+		{id: "exit-on-ahead", severity: auditrecord.High, protected: (*plan).hasFollowers},
+		{id: "zk-cached-version-loop", severity: auditrecord.High, protected: (*plan).hasFollowers},
+		{id: "clean-marker-deleted-late", severity: auditrecord.High},
+		{id: "follower-rejects-large-batch", severity: auditrecord.High, protected: (*plan).hasFollowers, own: &models.Quirk{
 			Where: []models.QuirkRange{{Until: "2.6"}}, Source: "KAFKA-9617",
 			Doc: models.Doc("A follower stops replicating a partition at a batch that exceeds its own message.max.bytes, as after that limit was lowered.")}},
 	},
 	rocketmq: {
-		{id: "dledger-queues-not-rebuilt", severity: Critical, exposed: (*plan).readsFromSlaves},
-		{id: "dledger-queues-overtruncated", severity: Critical},
-		{id: "sync-state-set-lags", severity: Critical},
-		{id: "unconfirmed-offsets-reused", severity: Critical},
-		{id: "sync-state-set-shrinks-early", severity: Critical, own: &models.Quirk{
+		{id: "dledger-queues-not-rebuilt", severity: auditrecord.Critical, exposed: (*plan).readsFromSlaves},
+		{id: "dledger-queues-overtruncated", severity: auditrecord.Critical},
+		{id: "sync-state-set-lags", severity: auditrecord.Critical},
+		{id: "unconfirmed-offsets-reused", severity: auditrecord.Critical},
+		{id: "sync-state-set-shrinks-early", severity: auditrecord.Critical, own: &models.Quirk{
 			Where: []models.QuirkRange{{Since: "5.4", Key: "mode", Value: "controller"}}, Source: "AutoSwitchHAService.java",
 			Doc: models.Doc("A master drops a disconnected slave from its SyncStateSet without waiting for the controller, " +
 				"which can still elect that slave although it lacks acknowledged messages.")}},
-		{id: "fsync-error-ignored", severity: High, protected: (*plan).flushesSynchronously},
+		{id: "fsync-error-ignored", severity: auditrecord.High, protected: (*plan).flushesSynchronously},
 	},
 	rabbitmq: {
-		{id: "no-confirm-guard", severity: Critical, protected: (*plan).pausesMirrors},
-		{id: "ack-in-flight", severity: Critical, protected: (*plan).hasPeers},
-		{id: "drop-and-ack", severity: Critical, exposed: (*plan).hasClassicQueues, protected: (*plan).hasPeers},
-		{id: "blip-stays-partitioned", severity: Critical, protected: (*plan).pausesMirrors},
-		{id: "double-mirror-debit", severity: High, protected: (*plan).hasMirrors},
-		{id: "fresh-channel-nacked", severity: High, protected: (*plan).hasQuorumQueues},
+		{id: "no-confirm-guard", severity: auditrecord.Critical, protected: (*plan).pausesMirrors},
+		{id: "ack-in-flight", severity: auditrecord.Critical, protected: (*plan).hasPeers},
+		{id: "drop-and-ack", severity: auditrecord.Critical, exposed: (*plan).hasClassicQueues, protected: (*plan).hasPeers},
+		{id: "blip-stays-partitioned", severity: auditrecord.Critical, protected: (*plan).pausesMirrors},
+		{id: "double-mirror-debit", severity: auditrecord.High, protected: (*plan).hasMirrors},
+		{id: "fresh-channel-nacked", severity: auditrecord.High, protected: (*plan).hasQuorumQueues},
 	},
 }
 
@@ -83,7 +83,7 @@ func (p *plan) readsFromSlaves() bool {
 }
 
 func (p *plan) flushesSynchronously() bool {
-	return slices.ContainsFunc(p.settings(models.Broker, "flushDiskType"), func(s Setting) bool { return s.Value == "SYNC_FLUSH" })
+	return slices.ContainsFunc(p.settings(models.Broker, "flushDiskType"), func(s auditrecord.Setting) bool { return s.Value == "SYNC_FLUSH" })
 }
 
 func (p *plan) hasPeers() bool { return p.count("nodes") > 1 }
@@ -151,28 +151,28 @@ func (s *study) showsDefect(d defect) bool {
 }
 
 // knownDefects returns the finding about the defects that no simulated failure has shown, and those that the user ignores.
-func (s *study) knownDefects() (found []Finding, ignored []Item) {
+func (s *study) knownDefects() (found []auditrecord.Finding, ignored []auditrecord.Item) {
 	p := s.plans[0]
-	f := Finding{ID: auditrecord.KnownDefect, Title: i18n.T("This version has known defects (from the file)"), Severity: High,
-		Settings: []Setting{p.version()},
+	f := auditrecord.Finding{ID: auditrecord.KnownDefect, Title: i18n.T("This version has known defects (from the file)"), Severity: auditrecord.High,
+		Settings: []auditrecord.Setting{p.version()},
 		Note:     i18n.T("The simulated failures did not show this, because it needs a certain timing or a further fault.")}
 
 	for _, d := range p.listDefects() {
 		switch {
 		case (d.protected != nil && !d.protected(p)) || s.showsDefect(d):
 		case slices.Contains(p.opt.Ignore, d.id):
-			ignored = append(ignored, Item{ID: d.id, Name: i18n.Raw(d.id), Text: d.describe(p)})
+			ignored = append(ignored, auditrecord.Item{ID: d.id, Name: i18n.Raw(d.id), Text: d.describe(p)})
 		default:
 			f.Effects, f.Checks = append(f.Effects, d.describe(p)), append(f.Checks, d.id)
-			f.Loss = f.Loss || d.severity == Critical
+			f.Loss = f.Loss || d.severity == auditrecord.Critical
 		}
 	}
 
 	if f.Loss {
-		f.Severity = Critical
+		f.Severity = auditrecord.Critical
 	}
 	if len(f.Effects) > 0 {
-		found = []Finding{f}
+		found = []auditrecord.Finding{f}
 	}
 	return found, ignored
 }

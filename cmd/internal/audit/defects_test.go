@@ -24,25 +24,25 @@ func readSystem(t *testing.T, system string) *plan {
 	return p
 }
 
-func outlined(t *testing.T, p *plan) *Cluster {
+func outlined(t *testing.T, p *plan) *auditrecord.Cluster {
 	t.Helper()
 	c, err := p.outline()
 	require.NoError(t, err)
 	return c
 }
 
-func findDefects(c *Cluster) Finding {
-	if i := slices.IndexFunc(c.Findings, func(f Finding) bool { return f.ID == auditrecord.KnownDefect }); i >= 0 {
+func findDefects(c *auditrecord.Cluster) auditrecord.Finding {
+	if i := slices.IndexFunc(c.Findings, func(f auditrecord.Finding) bool { return f.ID == auditrecord.KnownDefect }); i >= 0 {
 		return c.Findings[i]
 	}
-	return Finding{}
+	return auditrecord.Finding{}
 }
 
 func TestADefectThatTheSimulationMissesIsAFinding(t *testing.T) {
 	p := read(t, importer.Options{Version: "5.1"}, dledgerMember+"slaveReadEnable=true\n")
 	c := audited(t, only(p, "loses-power"), 0)
 	f := findDefects(c)
-	require.Equal(t, Critical, f.Severity)
+	require.Equal(t, auditrecord.Critical, f.Severity)
 	require.Regexp(t, `does not rebuild its ConsumeQueues.* It is fixed in 5\.2 \(#7355`, f.Effects[0].En)
 	require.True(t, fails(t, c, "loss"))
 
@@ -125,7 +125,7 @@ func TestOnlyAChangeThatBringsADefectFailsTheComparison(t *testing.T) {
 	released := asOfRelease07(outlined(t, read(t, importer.Options{Version: "5.1"}, dledgerMember+"slaveReadEnable=true\n")))
 
 	for name, c := range map[string]struct {
-		base, now *Cluster
+		base, now *auditrecord.Cluster
 		fails     bool
 	}{
 		"a setting exposes it":  {plain, exposed, true},
@@ -139,7 +139,7 @@ func TestOnlyAChangeThatBringsADefectFailsTheComparison(t *testing.T) {
 }
 
 // asOfRelease07 removes what an audit before 0.8.0 lacks.
-func asOfRelease07(c *Cluster) *Cluster {
+func asOfRelease07(c *auditrecord.Cluster) *auditrecord.Cluster {
 	c.Findings, c.Record.Subjects = nil, nil
 	return c
 }
@@ -157,7 +157,7 @@ func TestAnEarlierAuditHidesNoDefectThatAChangeBrings(t *testing.T) {
 }
 
 func TestAnAcceptedDefectAcceptsNoOther(t *testing.T) {
-	ofVersion := func(version string) *Cluster {
+	ofVersion := func(version string) *auditrecord.Cluster {
 		return outlined(t, readSystem(t, `kafka: {version: "`+version+`", coordination: zookeeper}`))
 	}
 	_, text := compareAudits(t, ofVersion("2.8"), ofVersion("2.7"))

@@ -4,13 +4,14 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/result"
 )
 
 // AddError notes a deployment that could not be audited because of a bug of mqsim.
 func (r *Report) AddError(name string, at importer.Place, err error) {
-	item := Item{Name: i18n.Raw(name), Text: firstLine(i18n.ErrorText(err)), At: placeOf(at)}
+	item := auditrecord.Item{Name: i18n.Raw(name), Text: firstLine(i18n.ErrorText(err)), At: placeOf(at)}
 	result.MakePlain(&item)
 	r.Errors = append(r.Errors, item)
 }

@@ -10,7 +10,7 @@ import (
 )
 
 func TestErrorsAreNamedInEveryFormat(t *testing.T) {
-	for _, r := range []*Report{sample(), cleanSample(), {Schema: Schema}} {
+	for _, r := range []*Report{sample(), cleanSample(), reportOf()} {
 		r.AddError("prod\x1b[1m<b>", importer.Place{File: "prod/kafka.yaml"}, errors.New("index out of range\ngoroutine 1"))
 		for _, format := range Formats {
 			for _, lang := range []string{"en", "zh"} {

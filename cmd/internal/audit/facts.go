@@ -6,6 +6,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/advice/migration"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
@@ -15,13 +16,13 @@ import (
 // This file has the findings that follow from the files without a simulation.
 
 // presentFaults returns what does not work now.
-func (p *plan) presentFaults() []Finding {
-	offline := Finding{ID: offlineID, Title: i18n.T("A partition is offline now (from the file)"), Healthy: true, Outage: result.Never}
-	broken := Finding{ID: "broken", Title: i18n.T("The cluster cannot work as configured (from the file)"), Healthy: true, Outage: result.Never,
+func (p *plan) presentFaults() []auditrecord.Finding {
+	offline := auditrecord.Finding{ID: offlineID, Title: i18n.T("A partition is offline now (from the file)"), Healthy: true, Outage: result.Never}
+	broken := auditrecord.Finding{ID: "broken", Title: i18n.T("The cluster cannot work as configured (from the file)"), Healthy: true, Outage: result.Never,
 		Note: i18n.T("The failures were simulated as if this were fixed.")}
-	probable := Finding{ID: probablyBroken, Title: i18n.T("The cluster probably cannot work as configured (from the file)"), Outage: result.Never,
+	probable := auditrecord.Finding{ID: probablyBroken, Title: i18n.T("The cluster probably cannot work as configured (from the file)"), Outage: result.Never,
 		Note: i18n.T("Something that is not in the files, or was not read, may prevent this. The failures were simulated as if it did.")}
-	short := Finding{ID: belowMinISR, Title: i18n.T("An ISR is below min.insync.replicas now (from the file)"), Healthy: true, Outage: result.Never}
+	short := auditrecord.Finding{ID: belowMinISR, Title: i18n.T("An ISR is below min.insync.replicas now (from the file)"), Healthy: true, Outage: result.Never}
 	return slices.Concat(p.fromFacts(broken), p.fromFacts(probable), p.fromPartitions(offline), p.fromPartitions(short), p.tooFewBrokers())
 }
 
@@ -32,8 +33,8 @@ const probablyBroken = "probably-broken"
 const diskLimit = "disk-limit"
 
 // missingVolumes returns the finding that precedes all fixes, because those recreate the containers.
-func (p *plan) missingVolumes() []Finding {
-	return p.fromFacts(Finding{
+func (p *plan) missingVolumes() []auditrecord.Finding {
+	return p.fromFacts(auditrecord.Finding{
 		ID: "no-volume", Title: i18n.T("Containers are recreated (from the file)"), Loss: true,
 		Change: []result.Text{i18n.T("a volume for the data directory of each server")},
 		Plan:   p.describeMigration(models.Cure{Set: []string{migration.Volumes}}),
@@ -43,14 +44,14 @@ func (p *plan) missingVolumes() []Finding {
 }
 
 // latentFaults returns what makes a later failure worse, and what may not work now.
-func (p *plan) latentFaults() []Finding {
-	isr := Finding{ID: outOfSyncID, Title: i18n.T("A replica is out of sync now (from the file)")}
-	disk := Finding{ID: diskLimit, Title: i18n.T("The volume is smaller than disk_free_limit (from the file)"), Outage: result.Never}
+func (p *plan) latentFaults() []auditrecord.Finding {
+	isr := auditrecord.Finding{ID: outOfSyncID, Title: i18n.T("A replica is out of sync now (from the file)")}
+	disk := auditrecord.Finding{ID: diskLimit, Title: i18n.T("The volume is smaller than disk_free_limit (from the file)"), Outage: result.Never}
 	return slices.Concat(p.fromFacts(disk), p.fromPartitions(isr))
 }
 
 // fromFacts completes a finding with the facts of its ID; it returns none if there is no such fact.
-func (p *plan) fromFacts(f Finding) []Finding {
+func (p *plan) fromFacts(f auditrecord.Finding) []auditrecord.Finding {
 	for _, fact := range p.Facts {
 		if fact.Kind == f.ID {
 			f.Effects, f.Places = sliceutil.AppendNew(f.Effects, fact.Text), sliceutil.AppendNew(f.Places, placeOf(fact.At))
@@ -60,28 +61,28 @@ func (p *plan) fromFacts(f Finding) []Finding {
 	if len(f.Effects) == 0 {
 		return nil
 	}
-	return []Finding{f}
+	return []auditrecord.Finding{f}
 }
 
 // tooFewBrokers finds the replication factors that exceed the number of brokers. Kafka refuses to create such topics,
 // whereas the simulation creates them with fewer replicas.
-func (p *plan) tooFewBrokers() []Finding {
+func (p *plan) tooFewBrokers() []auditrecord.Finding {
 	brokers := p.count("brokers")
 	if p.Model != kafka || len(p.Reading.Servers) == 0 || brokersAreAssumed(p.Topology) {
 		return nil
 	}
-	f := Finding{ID: "too-few-brokers", Healthy: true, Outage: result.Never,
+	f := auditrecord.Finding{ID: "too-few-brokers", Healthy: true, Outage: result.Never,
 		Title: i18n.T("A replication factor exceeds the number of brokers (from the file)"),
 		Cause: i18n.Textf("Kafka rejects a new topic with INVALID_REPLICATION_FACTOR if it has more replicas than the %s",
 			counted("brokers", strconv.Itoa(brokers))),
 		After: i18n.T("these topics can be created"), Price: i18n.T("they have fewer replicas than intended"),
 		Note: i18n.T("The failures were simulated with these replication factors. More brokers would do too; " +
 			"if the cluster has more than the files show, pass --nodes.")}
-	add := func(s Setting, effect, change result.Text, subjects ...result.Text) {
-		if n, _ := strconv.Atoi(s.asWritten().Value); n > brokers {
+	add := func(s auditrecord.Setting, effect, change result.Text, subjects ...result.Text) {
+		if n, _ := strconv.Atoi(asWritten(s).Value); n > brokers {
 			f.Settings, f.Effects, f.Change = append(f.Settings, s), sliceutil.AppendNew(f.Effects, effect), append(f.Change, change)
 			for _, subject := range subjects {
-				f.subjects = append(f.subjects, subject.En)
+				f.Subjects = append(f.Subjects, subject.En)
 			}
 		}
 	}
@@ -114,12 +115,12 @@ func (p *plan) tooFewBrokers() []Finding {
 	}
 
 	if slices.ContainsFunc(p.Reading.Servers, func(s importer.Server) bool { return s.UnknownImage }) &&
-		!slices.ContainsFunc(f.Settings, func(s Setting) bool { return s.From != importer.FromBroker }) {
-		f.Healthy, f.Severity = false, Medium
+		!slices.ContainsFunc(f.Settings, func(s auditrecord.Setting) bool { return s.From != importer.FromBroker }) {
+		f.Healthy, f.Severity = false, auditrecord.Medium
 		f.Title = i18n.T("The files do not show whether the image lowers a replication factor")
 		f.Effects[0] = i18n.Textf("if the image keeps Kafka's default, %s", f.Effects[0])
 	}
-	return []Finding{f}
+	return []auditrecord.Finding{f}
 }
 
 // brokersAreAssumed reports whether the files leave the number of brokers open.

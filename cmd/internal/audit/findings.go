@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
@@ -16,17 +17,17 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-var severities = []Severity{Critical, High, Medium}
+var severities = []auditrecord.Severity{auditrecord.Critical, auditrecord.High, auditrecord.Medium}
 
 // findings returns what is broken now, and then the fixes in the order in which they were tested, which is the one in which
 // to apply them. Findings with a plan or without a mitigation stand among them by their severity.
-func (s *study) findings() []Finding {
+func (s *study) findings() []auditrecord.Finding {
 	p := s.plans[0]
 	out := slices.Concat(p.presentFaults(), p.missingSlave(s.before[0]), p.missingVolumes())
 	for _, x := range s.fixes {
 		out = append(out, s.fixFinding(x))
 	}
-	var planned []Finding
+	var planned []auditrecord.Finding
 	for _, x := range s.migrations {
 		planned = append(planned, s.fixFinding(x))
 	}
@@ -36,21 +37,22 @@ func (s *study) findings() []Finding {
 	}
 	for i := range out {
 		f := &out[i]
-		f.Severity = f.severity()
+		f.Severity = severityOf(f)
 		for k, setting := range f.Settings {
-			f.Settings[k], f.Places = setting.asWritten(), sliceutil.AppendNew(f.Places, setting.At)
+			f.Settings[k], f.Places = asWritten(setting), sliceutil.AppendNew(f.Places, setting.At)
 		}
-		if slices.ContainsFunc(p.Reading.Unread, func(o importer.Omission) bool { return !o.Assumed }) && slices.ContainsFunc(f.Settings, func(s Setting) bool { return s.From == importer.FromBroker && s.At != Place{} }) {
-			f.addNote(i18n.T("This finding depends on a default, which something that was not read may override."))
+		isDefault := func(s auditrecord.Setting) bool { return s.From == importer.FromBroker && s.At != auditrecord.Place{} }
+		if slices.ContainsFunc(p.Reading.Unread, func(o importer.Omission) bool { return !o.Assumed }) && slices.ContainsFunc(f.Settings, isDefault) {
+			addNote(f, i18n.T("This finding depends on a default, which something that was not read may override."))
 		}
-		if f.needsMixedClient {
-			f.addNote(i18n.T("At this rate it also needs a longer heartbeat timeout than the 10 s that amqp091-go requests by default."))
+		if f.NeedsMixedClient {
+			addNote(f, i18n.T("At this rate it also needs a longer heartbeat timeout than the 10 s that amqp091-go requests by default."))
 		}
-		if f.unnamed && p.ExplicitTopics && f.ID == defaultCopies {
-			f.addNote(i18n.T("Topics are not created automatically here, so this concerns only those that are created without a replication factor."))
+		if f.Unnamed && p.ExplicitTopics && f.ID == defaultCopies {
+			addNote(f, i18n.T("Topics are not created automatically here, so this concerns only those that are created without a replication factor."))
 		}
-		if f.unnamed && !p.ExplicitTopics && len(p.Streams) > 0 {
-			f.addNote(i18n.T("This finding concerns only topics that the files do not name. If clients need none, set auto.create.topics.enable=false instead."))
+		if f.Unnamed && !p.ExplicitTopics && len(p.Streams) > 0 {
+			addNote(f, i18n.T("This finding concerns only topics that the files do not name. If clients need none, set auto.create.topics.enable=false instead."))
 		}
 		if len(f.Places) == 0 {
 			f.Places = sliceutil.AppendNew(f.Places, placeOf(p.At))
@@ -59,25 +61,34 @@ func (s *study) findings() []Finding {
 			f.At = append(f.At, at.String())
 		}
 	}
-	return append([]Finding{}, out...)
+	return append([]auditrecord.Finding{}, out...)
 }
 
 // insertBySeverity adds a finding before the less severe ones at the end of a list, unless its text refers to the fixes
 // above it. What is broken without a failure is the most severe.
-func insertBySeverity(list []Finding, f Finding) []Finding {
+func insertBySeverity(list []auditrecord.Finding, f auditrecord.Finding) []auditrecord.Finding {
 	at := len(list)
-	for !f.dependent && at > 0 && (f.Healthy || slices.Index(severities, list[at-1].severity()) > slices.Index(severities, f.severity())) {
+	for !f.Dependent && at > 0 && (f.Healthy || slices.Index(severities, severityOf(&list[at-1])) > slices.Index(severities, severityOf(&f))) {
 		at--
 	}
 	return slices.Insert(list, at, f)
 }
 
-func (f *Finding) addNote(note result.Text) {
+// appendNew appends a value unless it is zero or in the list already.
+func appendNew[T comparable](list []T, v T) []T {
+	var zero T
+	if v == zero || slices.Contains(list, v) {
+		return list
+	}
+	return append(list, v)
+}
+
+func addNote(f *auditrecord.Finding, note result.Text) {
 	f.Note = sentences(f.Note, note)
 }
 
 // unsolvedFindings describes the problems that no fix solved. Those with the same cause share a finding.
-func (s *study) unsolvedFindings() (out []Finding) {
+func (s *study) unsolvedFindings() (out []auditrecord.Finding) {
 	rest := slices.Clone(s.unsolved)
 	s.sortProblems(rest)
 	for len(rest) > 0 {
@@ -91,11 +102,11 @@ func (s *study) unsolvedFindings() (out []Finding) {
 		if c := parseChange(first.cause().Setting); p.applies(c.section, c.name) {
 			switch k := &p.kinds[first.kind]; {
 			case c.name == topicFactor:
-				f.Settings = []Setting{p.factorOf(k)}
+				f.Settings = []auditrecord.Setting{p.factorOf(k)}
 			case c.section != models.Topic && c.section != models.Queue && c.section != models.Policy:
 				f.Settings = p.settings(c.section, c.name)
 			case find(slices.Concat(k.settings, k.policy), c.name) != nil:
-				f.Settings = []Setting{p.settingOf(k, c.section, c.name)}
+				f.Settings = []auditrecord.Setting{p.settingOf(k, c.section, c.name)}
 			}
 		}
 		if strings.HasPrefix(s.failures[first.failure].id, "coordinator-") {
@@ -107,14 +118,14 @@ func (s *study) unsolvedFindings() (out []Finding) {
 			}
 		}
 		if slices.ContainsFunc(s.fixes, func(x *fix) bool { return leading(x.problems()).failure == first.failure }) && first.symptom.isOutage() {
-			f.aspect = i18n.T("what the fixes leave")
+			f.Aspect = i18n.T("what the fixes leave")
 		}
 		f.Note = i18n.T("None of the simulated changes helps.")
 		if s.failures[first.failure].zone && len(p.zones()) < 3 {
 			f.Note = i18n.T("None of the simulated changes helps. A majority survives the failure of any zone only with three zones.")
 		}
 		cause := parseChange(first.cause().Setting)
-		f.addNote(p.versionNote(cause.section, cause.name, f.Settings))
+		addNote(&f, p.versionNote(cause.section, cause.name, f.Settings))
 		out = append(out, f)
 	}
 	return out
@@ -150,7 +161,7 @@ func leading(problems []problem) problem {
 }
 
 // describe returns a finding about problems, without a fix.
-func (s *study) describe(problems []problem) (f Finding) {
+func (s *study) describe(problems []problem) (f auditrecord.Finding) {
 	objected := slices.DeleteFunc(slices.Clone(problems), func(p problem) bool { return !p.symptom.isObjection() })
 	if len(objected) == len(problems) {
 		f = s.describeObjections(objected)
@@ -163,10 +174,10 @@ func (s *study) describe(problems []problem) (f Finding) {
 }
 
 // describeSuffering returns a finding about losses and outages.
-func (s *study) describeSuffering(problems []problem) Finding {
+func (s *study) describeSuffering(problems []problem) auditrecord.Finding {
 	first, base := leading(problems), s.plans[0]
 	failure := s.failures[first.failure]
-	f := Finding{ID: failure.id, Title: capital(failure.text), Healthy: first.failure == 0}
+	f := auditrecord.Finding{ID: failure.id, Title: capital(failure.text), Healthy: first.failure == 0}
 	f.Effects = s.effects(problems)
 	cause, _ := s.originalCause(first)
 	f.Cause = s.withOtherCause(s.wordCause(first), first, problems)
@@ -178,26 +189,26 @@ func (s *study) describeSuffering(problems []problem) Finding {
 	f.Affects = base.kindNames(func(k int) bool {
 		return first.symptom == unready || hasKind(problems, k)
 	})
-	f.unnamed = base.Model == kafka && !slices.ContainsFunc(problems, func(p problem) bool { return !base.kinds[p.kind].isUnnamed() })
+	f.Unnamed = base.Model == kafka && !slices.ContainsFunc(problems, func(p problem) bool { return !base.kinds[p.kind].isUnnamed() })
 	if cause.Blocker == string(blocker.NoCoordinator) {
-		f.Affects, f.unnamed = i18n.T("consumer groups, whichever topic they read"), false
+		f.Affects, f.Unnamed = i18n.T("consumer groups, whichever topic they read"), false
 	}
-	f.needsMixedClient = cause.Rule == stuckByDefaults
+	f.NeedsMixedClient = cause.Rule == stuckByDefaults
 	if failure.lagging {
 		f.Checks = []string{laggingID}
 	}
 	if first.symptom == expired && len(base.listReachable(&base.kinds[first.kind])) > 0 {
 		f.Checks = append(f.Checks, ownLimits)
 	}
-	f.aspect = [...]i18n.Msg{"start of clients", "loss", "expired", "skipped messages", "writes", "reads", "new consumers"}[first.symptom].Text()
+	f.Aspect = [...]i18n.Msg{"start of clients", "loss", "expired", "skipped messages", "writes", "reads", "new consumers"}[first.symptom].Text()
 	for _, p := range problems {
-		f.dependent = f.dependent || (p.fixes > 0 && !s.isOriginal(p))
+		f.Dependent = f.Dependent || (p.fixes > 0 && !s.isOriginal(p))
 		f.Failures = sliceutil.AppendNew(f.Failures, s.failures[p.failure].id)
 		switch {
 		case p.symptom.isLoss():
-			f.Severity, f.Loss = Critical, f.Loss || s.isOriginal(p)
+			f.Severity, f.Loss = auditrecord.Critical, f.Loss || s.isOriginal(p)
 			if first.symptom == joins {
-				f.aspect = i18n.T("loss")
+				f.Aspect = i18n.T("loss")
 			}
 		case p.failure == first.failure:
 			f.Outage = larger(f.Outage, p.size)
@@ -412,16 +423,16 @@ func (p *plan) withUsersNames(t result.Text) result.Text {
 }
 
 // events lists the failures with their figures.
-func (s *study) events() (out []Event) {
+func (s *study) events() (out []auditrecord.Event) {
 	for i, f := range s.failures {
 		before := s.before[i]
 		after, unplayed := s.after[i], s.plans[0].withUsersNames(before.unplayed)
-		e := Event{
+		e := auditrecord.Event{
 			ID: f.id, Text: f.text, Inherent: f.inherent, LossOnly: f.lossOnly, Planned: f.planned, Seeds: len(before.bySeed),
 			Writes: before.worst(writes), Reads: before.worst(reads, joins, unready), Lost: before.worst(lost, skipped, expired) > 0,
 			WritesAfter: after.worst(writes), ReadsAfter: after.worst(reads, joins, unready), LostAfter: after.worst(lost, skipped, expired) > 0,
 			Expired: before.onlyExpired(), ExpiredAfter: after.onlyExpired(),
-			Unplayed: unplayed.En, UnplayedZH: unplayed.Zh, Objections: strings.Join(before.listObjections(), " "),
+			Unplayed: unplayed, Objections: strings.Join(before.listObjections(), " "),
 			Found: slices.ContainsFunc(before.sorted(), func(e effect) bool { return f.intolerable(e.symptom, before.effects[e]) }),
 		}
 		if len(s.fixes) > 0 {

@@ -6,6 +6,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/advice/migration"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
@@ -15,7 +16,7 @@ import (
 // This file words a fix or a plan: its place, its result, its cost and its preconditions.
 
 // fixFinding describes a fix or a migration, and the problems that it solves.
-func (s *study) fixFinding(x *fix) Finding {
+func (s *study) fixFinding(x *fix) auditrecord.Finding {
 	p, problems, first := s.plans[0], x.problems(), x.edits[0]
 	f := s.describe(problems)
 	goal := x.declared
@@ -42,9 +43,11 @@ func (s *study) fixFinding(x *fix) Finding {
 			f.Settings = append(f.Settings, e.current...)
 		}
 	}
-	f.Settings = slices.DeleteFunc(f.Settings, func(s Setting) bool { return s.Key == "" })
+	f.Settings = slices.DeleteFunc(f.Settings, func(s auditrecord.Setting) bool { return s.Key == "" })
 	if len(f.Settings) > 1 { // the name of such topics tells their replication factor
-		f.Settings = slices.DeleteFunc(f.Settings, func(s Setting) bool { return s.Key == topicFactor && s.From == importer.Assumed && s.written == "" })
+		f.Settings = slices.DeleteFunc(f.Settings, func(s auditrecord.Setting) bool {
+			return s.Key == topicFactor && s.From == importer.Assumed && s.Written == ""
+		})
 	}
 
 	if f.Plan != nil {
@@ -53,9 +56,9 @@ func (s *study) fixFinding(x *fix) Finding {
 	}
 	f.Where, f.Note = s.withRestart(p.locate(x.edits)), result.Text{En: x.declared.EN, Zh: x.declared.ZH}
 	for _, e := range x.edits {
-		f.addNote(e.note)
+		addNote(&f, e.note)
 	}
-	f.addNote(cmp.Or(s.oldClientsNote(x), p.versionNote(first.section, first.name, first.current)))
+	addNote(&f, cmp.Or(s.oldClientsNote(x), p.versionNote(first.section, first.name, first.current)))
 	return f
 }
 
@@ -172,14 +175,16 @@ func (s *study) wordCost(x *fix) result.Text {
 }
 
 // warnOfSharedLines marks the fixes of lines that another cluster reads too, as through an anchor of YAML.
-func warnOfSharedLines(clusters []*Cluster) {
+func warnOfSharedLines(clusters []*auditrecord.Cluster) {
 	for _, c := range clusters {
 		for i := range c.Findings {
 			f := &c.Findings[i]
-			isChanged := func(s Setting) bool { return s.From == importer.FromFile && slices.Contains(f.Settings, s) }
-			k := slices.IndexFunc(clusters, func(other *Cluster) bool { return other != c && slices.ContainsFunc(other.Reading.Settings, isChanged) })
+			isChanged := func(s auditrecord.Setting) bool { return s.From == importer.FromFile && slices.Contains(f.Settings, s) }
+			k := slices.IndexFunc(clusters, func(other *auditrecord.Cluster) bool {
+				return other != c && slices.ContainsFunc(other.Reading.Settings, isChanged)
+			})
 			if k >= 0 && len(f.Change) > 0 && f.Plan == nil {
-				f.addNote(i18n.T("Another cluster reads the same line, so set the value for this one alone."))
+				addNote(f, i18n.T("Another cluster reads the same line, so set the value for this one alone."))
 			}
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/result"
 )
@@ -56,8 +57,8 @@ func ParseGate(text string) (*Gate, error) {
 }
 
 // rejects reports whether a finding fails the gate. A limit on simulated outages is judged by their events instead.
-func (g *Gate) rejects(f *Finding) bool {
-	if g.Findings || f.severity() == Critical || f.hasObjection {
+func (g *Gate) rejects(f *auditrecord.Finding) bool {
+	if g.Findings || severityOf(f) == auditrecord.Critical || f.HasObjection {
 		return true
 	}
 
@@ -66,12 +67,12 @@ func (g *Gate) rejects(f *Finding) bool {
 }
 
 // rejectsUnread reports whether something that was not read, or is uncertain, fails the gate.
-func (g *Gate) rejectsUnread(item Item) bool { return g.Uncertain || item.OverLimit }
+func (g *Gate) rejectsUnread(item auditrecord.Item) bool { return g.Uncertain || item.OverLimit }
 
 // excessOutage describes the downtime of an event if it fails the gate, and returns the zero Text otherwise.
-func (g *Gate) excessOutage(e *Event) result.Text {
+func (g *Gate) excessOutage(e *auditrecord.Event) result.Text {
 	switch longest := larger(e.Writes, e.Reads); {
-	case g.Outage == 0 || e.Inherent || e.LossOnly || e.Unplayed != "" || longest.Cmp(g.Outage) <= 0:
+	case g.Outage == 0 || e.Inherent || e.LossOnly || !e.Unplayed.IsZero() || longest.Cmp(g.Outage) <= 0:
 		return result.Text{}
 	case longest.IsNever():
 		return i18n.T("down until the failure is repaired")
@@ -100,7 +101,7 @@ func (r *Report) Failures(g *Gate, lang string) (lines []string) {
 				add(item.Name, item.Text)
 			}
 		}
-		for _, item := range c.inconclusive() {
+		for _, item := range listInconclusive(c) {
 			add(item.Name, i18n.Textf("could not be simulated: %s", item.Text))
 		}
 		for i := range c.Events {

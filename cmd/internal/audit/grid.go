@@ -3,6 +3,7 @@ package audit
 import (
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
@@ -17,10 +18,12 @@ type failureTable struct {
 	unconfirmed bool // without the fixes, producers wait for no acknowledgement
 }
 
-// failureGrid shows the downtime and the loss of every failure, and what all fixes together make of them.
-func (c *Cluster) failureGrid(t translator) grid {
+// failureGridOf shows the downtime and the loss of every failure, and what all fixes together make of them.
+func failureGridOf(c *auditrecord.Cluster, t translator) grid {
 	g := failureTable{translator: t, unconfirmed: c.Unconfirmed}
-	g.fixed = slices.ContainsFunc(c.Findings, func(f Finding) bool { return !f.After.IsZero() && f.Plan == nil && ruleOf(f.ID).basis == simulated })
+	g.fixed = slices.ContainsFunc(c.Findings, func(f auditrecord.Finding) bool {
+		return !f.After.IsZero() && f.Plan == nil && ruleOf(f.ID).basis == simulated
+	})
 	g.Title, g.Header = t.say("Longest downtime by failure"), []string{t.say("failure"), t.say("writes"), t.say("reads"), t.say("loss")}
 	if g.fixed {
 		g.Title = t.say("Longest downtime by failure: now -> with all fixes")
@@ -28,11 +31,11 @@ func (c *Cluster) failureGrid(t translator) grid {
 	var worse []result.Text
 	for i := range c.Events {
 		e := &c.Events[i]
-		if e.ID == healthyID && e.Found && (e.Unplayed != "" || larger(e.Writes, e.Reads) == 0) {
+		if e.ID == healthyID && e.Found && (!e.Unplayed.IsZero() || larger(e.Writes, e.Reads) == 0) {
 			continue // the finding tells it: clients cannot start, or the files show a fault that the simulation does not have
 		}
 		g.addRow(e)
-		if g.fixed && !g.unnoticed(e) && e.lengthened() {
+		if g.fixed && !g.unnoticed(e) && isLengthened(e) {
 			worse = append(worse, e.Text)
 		}
 	}
@@ -45,12 +48,12 @@ func (c *Cluster) failureGrid(t translator) grid {
 func (g *failureTable) explain(mark i18n.Msg) { g.Legend = sliceutil.AppendNew(g.Legend, g.say(mark)) }
 
 // unnoticed reports whether producers kept sending messages that were lost, so that their downtime says nothing.
-func (g *failureTable) unnoticed(e *Event) bool {
+func (g *failureTable) unnoticed(e *auditrecord.Event) bool {
 	return g.unconfirmed && e.Lost && !e.Expired && !e.Writes.IsNever()
 }
 
-func (g *failureTable) addRow(e *Event) {
-	name, cells := g.in(e.Text), g.figures(e.Writes, e.Reads, e.Lost, e.Expired, e.unplayed())
+func (g *failureTable) addRow(e *auditrecord.Event) {
+	name, cells := g.in(e.Text), g.figures(e.Writes, e.Reads, e.Lost, e.Expired, e.Unplayed)
 	if g.unnoticed(e) {
 		cells[0] = g.say("unnoticed")
 		g.explain("unnoticed: producers wait for no acknowledgement, so an outage shows as loss and not as downtime")
@@ -70,7 +73,7 @@ func (g *failureTable) addRow(e *Event) {
 			cells[k] += " -> " + after
 		}
 	}
-	if e.LossOnly && e.Unplayed == "" {
+	if e.LossOnly && e.Unplayed.IsZero() {
 		cells[0], cells[1] = "-", "-"
 		g.explain("- a safe cluster makes clients wait in this failure, so only loss counts")
 	}
@@ -100,9 +103,9 @@ func (g *failureTable) figures(writes, reads result.Number, lost, expired bool, 
 	return cells
 }
 
-// lengthened reports whether the fixes add more than ten seconds to the downtime of an event.
-func (e *Event) lengthened() bool {
-	if e.Introduced || e.LossOnly || e.Unplayed != "" || e.Writes.IsNever() { // without writes, no read could be late
+// isLengthened reports whether the fixes add more than ten seconds to the downtime of an event.
+func isLengthened(e *auditrecord.Event) bool {
+	if e.Introduced || e.LossOnly || !e.Unplayed.IsZero() || e.Writes.IsNever() { // without writes, no read could be late
 		return false
 	}
 	longer := func(before, after result.Number) bool {

@@ -6,6 +6,8 @@ import (
 	"io"
 	"slices"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/auditrecord"
 )
 
 //go:embed page.tmpl
@@ -41,8 +43,8 @@ type hostBox struct{ Name, Alias, Role string }
 func (r *Report) html(w io.Writer, t translator) error {
 	var clusters []clusterPage
 	for _, c := range r.Clusters {
-		p := clusterPage{view: c.view(t), FindingsTitle: t.say(findingsTitle)}
-		p.Zones = c.picture(p.view, t)
+		p := clusterPage{view: viewOf(c, t), FindingsTitle: t.say(findingsTitle)}
+		p.Zones = drawZones(c, p.view, t)
 		if len(c.Findings) > 0 {
 			p.Caption = t.say("Each box is a machine. Its numbers are the findings in which it fails; machines with the same role and settings fail alike.")
 		}
@@ -51,15 +53,15 @@ func (r *Report) html(w io.Writer, t translator) error {
 	return page.Execute(w, map[string]any{"Lang": string(t), "Version": r.Version, "Errors": r.errorSections(t), "Clusters": clusters})
 }
 
-// picture arranges the hosts by zone and machine.
-func (c *Cluster) picture(v *view, t translator) (zones []zoneBox) {
+// drawZones arranges the hosts by zone and machine.
+func drawZones(c *auditrecord.Cluster, v *view, t translator) (zones []zoneBox) {
 	for _, h := range c.Hosts {
 		z := slices.IndexFunc(zones, func(z zoneBox) bool { return z.Name == t.in(h.Zone) })
 		if z < 0 {
 			z, zones = len(zones), append(zones, zoneBox{Name: t.in(h.Zone)})
 		}
 		tier := &zones[z].Tiers[0]
-		if slices.ContainsFunc(c.Hosts, func(o Host) bool { return o.Machine == h.Machine && !o.Coordinator }) {
+		if slices.ContainsFunc(c.Hosts, func(o auditrecord.Host) bool { return o.Machine == h.Machine && !o.Coordinator }) {
 			tier = &zones[z].Tiers[1]
 		}
 		m := slices.IndexFunc(*tier, func(m machineBox) bool { return m.name == h.Machine })

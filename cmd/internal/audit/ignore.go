@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 )
 
@@ -44,33 +45,34 @@ func IgnorableIDs() []string {
 	return ids
 }
 
-// ignore removes the findings that the user has suppressed, and lists all that was suppressed.
-func (c *Cluster) ignore(p *plan) {
+// applyIgnored removes the findings that the user has suppressed, and lists all that was suppressed.
+func applyIgnored(c *auditrecord.Cluster, p *plan) {
 	for _, x := range p.Reading.Ignored {
-		c.Ignored = append(c.Ignored, Item{ID: x.ID, Name: i18n.Raw(x.ID), Text: x.Text, At: placeOf(x.At)})
+		c.Ignored = append(c.Ignored, auditrecord.Item{ID: x.ID, Name: i18n.Raw(x.ID), Text: x.Text, At: placeOf(x.At)})
 	}
 	if p.Model == kafka && slices.Contains(p.opt.Ignore, laggingID) {
-		c.Ignored = append(c.Ignored, Item{ID: laggingID, Name: i18n.Raw(laggingID), Text: i18n.T("this failure was not simulated")})
+		c.Ignored = append(c.Ignored, auditrecord.Item{ID: laggingID, Name: i18n.Raw(laggingID), Text: i18n.T("this failure was not simulated")})
 	}
 	if own, ok := inApplication[p.Model]; ok && slices.Contains(p.opt.Ignore, own.key) {
-		c.Ignored = append(c.Ignored, Item{ID: own.key, Name: i18n.Raw(own.key), Text: own.assumes.Text()})
+		c.Ignored = append(c.Ignored, auditrecord.Item{ID: own.key, Name: i18n.Raw(own.key), Text: own.assumes.Text()})
 	}
 	if p.Model != rocketmq && slices.Contains(p.opt.Ignore, ownLimits) {
-		c.Ignored = append(c.Ignored, Item{ID: ownLimits, Name: i18n.Raw(ownLimits), Text: i18n.T("the limits of single topics and queues were not simulated")})
+		c.Ignored = append(c.Ignored, auditrecord.Item{ID: ownLimits, Name: i18n.Raw(ownLimits),
+			Text: i18n.T("the limits of single topics and queues were not simulated")})
 	}
 	for _, item := range p.listUnreadLimits() {
 		if slices.Contains(p.opt.Ignore, item.ID) {
-			c.Ignored = append(c.Ignored, Item{ID: item.ID, Name: i18n.Raw(item.ID), Text: item.Text, At: item.At})
+			c.Ignored = append(c.Ignored, auditrecord.Item{ID: item.ID, Name: i18n.Raw(item.ID), Text: item.Text, At: item.At})
 		}
 	}
 	for _, g := range otherGrounds {
-		occurs := slices.ContainsFunc(c.Events, func(e Event) bool { return slices.Contains(strings.Fields(e.Objections), string(g.Kind)) })
+		occurs := slices.ContainsFunc(c.Events, func(e auditrecord.Event) bool { return slices.Contains(strings.Fields(e.Objections), string(g.Kind)) })
 		if id := string(g.Kind); occurs && slices.Contains(p.opt.Ignore, id) {
-			c.Ignored = append(c.Ignored, Item{ID: id, Name: i18n.Raw(id), Text: g.Label.Text()})
+			c.Ignored = append(c.Ignored, auditrecord.Item{ID: id, Name: i18n.Raw(id), Text: g.Label.Text()})
 		}
 	}
 
-	kept := []Finding{}
+	kept := []auditrecord.Finding{}
 	for _, f := range c.Findings {
 		if f.ID == inApplication[p.Model].key {
 			f.Checks = []string{f.ID}
@@ -78,7 +80,7 @@ func (c *Cluster) ignore(p *plan) {
 		if ruleOf(f.ID).ignorable {
 			f.Checks = []string{f.ID}
 			if slices.Contains(p.opt.Ignore, f.ID) {
-				c.Ignored = append(c.Ignored, Item{ID: f.ID, Name: i18n.Raw(f.ID), Text: f.Effects[0], At: cmp.Or(f.Places...)})
+				c.Ignored = append(c.Ignored, auditrecord.Item{ID: f.ID, Name: i18n.Raw(f.ID), Text: f.Effects[0], At: cmp.Or(f.Places...)})
 				continue
 			}
 		}

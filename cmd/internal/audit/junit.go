@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/junit"
 	objections "github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
@@ -23,7 +24,7 @@ func (r *Report) junit(w io.Writer, strict bool) error {
 		all.Suites = append(all.Suites, junit.Suite{Name: item.Name.En, Cases: []junit.Case{located(one, item.At)}})
 	}
 	for _, c := range r.Clusters {
-		suite := junitSuite{c, c.view(junitLanguage), cmp.Or(r.gate, &Gate{})}.build()
+		suite := junitSuite{c, viewOf(c, junitLanguage), cmp.Or(r.gate, &Gate{})}.build()
 		if strict { // it has no properties, and must still say what was understood and ignored
 			suite.Output = propertyLines(suite.Properties.List)
 		}
@@ -35,7 +36,7 @@ func (r *Report) junit(w io.Writer, strict bool) error {
 // junitSuite makes the cases of a cluster. A simulated failure is one case with the same name, whether it passes or not.
 // Whatever fails the gate also fails a case.
 type junitSuite struct {
-	*Cluster
+	*auditrecord.Cluster
 	shown *view
 	gate  *Gate
 }
@@ -43,12 +44,12 @@ type junitSuite struct {
 func (s junitSuite) build() junit.Suite {
 	suite := junit.Suite{Name: s.Name, Properties: &junit.Properties{List: s.shown.properties(junitLanguage)}}
 	for i := range s.Findings {
-		if f := &s.Findings[i]; !slices.ContainsFunc(s.Events, f.showsIn) {
+		if !slices.ContainsFunc(s.Events, func(e auditrecord.Event) bool { return showsIn(&s.Findings[i], e) }) {
 			suite.Cases = append(suite.Cases, s.findingCase(i))
 		}
 	}
 	for i := range s.Events {
-		if e := &s.Events[i]; e.Found || e.Unplayed != "" || (!e.Introduced && !e.Inherent) {
+		if e := &s.Events[i]; e.Found || !e.Unplayed.IsZero() || (!e.Introduced && !e.Inherent) {
 			suite.Cases = append(suite.Cases, s.eventCase(e))
 		}
 	}
@@ -59,7 +60,7 @@ func (s junitSuite) build() junit.Suite {
 }
 
 // showsIn reports whether a finding is about an event that is intolerable in the cluster as it is.
-func (f *Finding) showsIn(e Event) bool {
+func showsIn(f *auditrecord.Finding, e auditrecord.Event) bool {
 	return e.Found && !f.Introduced && slices.Contains(f.Failures, e.ID)
 }
 
@@ -68,43 +69,43 @@ func (s junitSuite) findingCase(i int) junit.Case {
 	const t = junitLanguage
 	f := &s.Findings[i]
 	one := junit.Case{Class: s.Name, Name: f.Title.En, Failure: &junit.Problem{
-		Message: strings.Join(t.atMost(maxListed, t.all(f.Effects)), "; "), Type: string(f.severity()), Text: s.shown.Findings[i].text(t)}}
+		Message: strings.Join(t.atMost(maxListed, t.all(f.Effects)), "; "), Type: string(severityOf(f)), Text: s.shown.Findings[i].text(t)}}
 	if len(f.Failures) > 0 { // its title is the name of an event's case
 		one.Name += " (" + f.ID + ")"
 	}
 	return located(one, cmp.Or(f.Places...))
 }
 
-func (s junitSuite) eventCase(e *Event) junit.Case {
+func (s junitSuite) eventCase(e *auditrecord.Event) junit.Case {
 	const t = junitLanguage
 	one := junit.Case{Class: s.Name, Name: capital(e.Text).En}
 	switch outage := s.gate.excessOutage(e); {
 	case e.Found:
 		return s.withFindings(one, e)
-	case e.Unplayed != "":
+	case !e.Unplayed.IsZero():
 		one.Error = &junit.Problem{Message: t.say("could not be simulated: %s", e.Unplayed)}
 	case !outage.IsZero():
-		one.Failure = &junit.Problem{Message: outage.En, Type: "outage", Text: e.figures()}
+		one.Failure = &junit.Problem{Message: outage.En, Type: "outage", Text: wordFigures(e)}
 	default:
-		one.Output = e.figures()
+		one.Output = wordFigures(e)
 	}
 	return one
 }
 
 // withFindings makes the case of an event fail, with the findings that are about it.
-func (s junitSuite) withFindings(one junit.Case, e *Event) junit.Case {
+func (s junitSuite) withFindings(one junit.Case, e *auditrecord.Event) junit.Case {
 	var texts []string
-	one.Failure = &junit.Problem{Message: e.figures()}
-	if e.ID == healthyID || e.Unplayed != "" { // the figures do not tell what is wrong
+	one.Failure = &junit.Problem{Message: wordFigures(e)}
+	if e.ID == healthyID || !e.Unplayed.IsZero() { // the figures do not tell what is wrong
 		one.Failure.Message = s.shown.Verdict
 	}
 	for i := range s.Findings {
 		f := &s.Findings[i]
-		if about := f.showsIn(*e) || (f.Healthy && e.ID == healthyID); !about {
+		if about := showsIn(f, *e) || (f.Healthy && e.ID == healthyID); !about {
 			continue
 		}
 		if len(texts) == 0 {
-			one.Failure.Type = string(f.severity())
+			one.Failure.Type = string(severityOf(f))
 			one = located(one, cmp.Or(f.Places...))
 		}
 		texts = append(texts, s.shown.Findings[i].Title+"\n"+s.shown.Findings[i].text(junitLanguage))
@@ -113,8 +114,8 @@ func (s junitSuite) withFindings(one junit.Case, e *Event) junit.Case {
 	return one
 }
 
-// figures says what clients suffer in an event.
-func (e *Event) figures() string {
+// wordFigures says what clients suffer in an event.
+func wordFigures(e *auditrecord.Event) string {
 	const t = junitLanguage
 	var parts []string
 	if !e.LossOnly {
@@ -129,7 +130,7 @@ func (e *Event) figures() string {
 	return strings.Join(parts, "; ")
 }
 
-func (s junitSuite) unreadCase(item Item) junit.Case {
+func (s junitSuite) unreadCase(item auditrecord.Item) junit.Case {
 	one, problem := junit.Case{Class: s.Name, Name: item.Name.En}, &junit.Problem{Message: unreadMessage(item, junitLanguage)}
 	switch {
 	case item.OverLimit:
@@ -142,14 +143,14 @@ func (s junitSuite) unreadCase(item Item) junit.Case {
 	return located(one, item.At)
 }
 
-func located(one junit.Case, at Place) junit.Case {
-	if at != (Place{}) {
+func located(one junit.Case, at auditrecord.Place) junit.Case {
+	if at != (auditrecord.Place{}) {
 		one.File, one.Line = at.File, strconv.Itoa(at.Line)
 	}
 	return one
 }
 
-func unreadMessage(item Item, t translator) string {
+func unreadMessage(item auditrecord.Item, t translator) string {
 	if item.Assumed {
 		return t.say("%s is uncertain, so the result is conditional: %s", item.Name, item.Text)
 	}

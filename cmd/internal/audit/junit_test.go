@@ -7,6 +7,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/auditrecord"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/junit"
 	"github.com/mqsim/mqsim/result"
 )
@@ -30,7 +32,8 @@ func TestJUnitNamesDoNotDependOnResults(t *testing.T) {
 	c := r.Clusters[0]
 	c.Events[0].Writes, c.Events[1].Writes = result.Never, result.Never
 	c.Events[0].Found, c.Events[1].Found = true, true
-	c.Findings = []Finding{{ID: "quorum-queues", Title: name("A node crashes"), Failures: []string{"dies", "rolling"}, Change: []result.Text{name("a fix")}}}
+	c.Findings = []auditrecord.Finding{{ID: "quorum-queues", Title: name("A node crashes"), Failures: []string{"dies", "rolling"},
+		Change: []result.Text{name("a fix")}}}
 	all, got := junitOf(t, r)
 	require.Equal(t, want, got)
 	for _, one := range all.Suites[0].Cases {
@@ -39,19 +42,23 @@ func TestJUnitNamesDoNotDependOnResults(t *testing.T) {
 }
 
 func TestJUnitFailsACaseIfTheGateFails(t *testing.T) {
-	unread := func(item Item) func(*Cluster) { return func(c *Cluster) { c.Reading.Unread = []Item{item} } }
-	found := func(f Finding) func(*Cluster) { return func(c *Cluster) { c.Findings = []Finding{f} } }
+	unread := func(item auditrecord.Item) func(*auditrecord.Cluster) {
+		return func(c *auditrecord.Cluster) { c.Reading.Unread = []auditrecord.Item{item} }
+	}
+	found := func(f auditrecord.Finding) func(*auditrecord.Cluster) {
+		return func(c *auditrecord.Cluster) { c.Findings = []auditrecord.Finding{f} }
+	}
 	for what, c := range map[string]struct {
 		gate   string
-		change func(*Cluster)
+		change func(*auditrecord.Cluster)
 	}{
-		"not read":            {"uncertain", unread(Item{Name: name("conf")})},
-		"assumed":             {"uncertain", unread(Item{Name: name("conf"), Assumed: true})},
-		"over a limit":        {"loss", unread(Item{Name: name("conf"), OverLimit: true})},
-		"probable fault":      {"uncertain", found(Finding{ID: probablyBroken, Outage: result.Never})},
-		"loss with the fixes": {"loss", found(Finding{ID: "flush", Failures: []string{"dies"}, Introduced: true, Loss: true})},
-		"not simulated":       {"loss", func(c *Cluster) { c.Events[0].Unplayed = "the run was invalid" }},
-		"short outage":        {"outage=30s", func(c *Cluster) { c.Events[0].Reads = result.Int(31) }},
+		"not read":            {"uncertain", unread(auditrecord.Item{Name: name("conf")})},
+		"assumed":             {"uncertain", unread(auditrecord.Item{Name: name("conf"), Assumed: true})},
+		"over a limit":        {"loss", unread(auditrecord.Item{Name: name("conf"), OverLimit: true})},
+		"probable fault":      {"uncertain", found(auditrecord.Finding{ID: probablyBroken, Outage: result.Never})},
+		"loss with the fixes": {"loss", found(auditrecord.Finding{ID: "flush", Failures: []string{"dies"}, Introduced: true, Loss: true})},
+		"not simulated":       {"loss", func(c *auditrecord.Cluster) { c.Events[0].Unplayed = i18n.Raw("the run was invalid") }},
+		"short outage":        {"outage=30s", func(c *auditrecord.Cluster) { c.Events[0].Reads = result.Int(31) }},
 	} {
 		r := cleanSample()
 		var err error
@@ -70,7 +77,7 @@ func TestJUnitFailsACaseIfTheGateFails(t *testing.T) {
 
 func TestJUnitSkipsWhatWasNotReadWithoutAGate(t *testing.T) {
 	r := cleanSample()
-	r.Clusters[0].Reading.Unread = slices.Repeat([]Item{{Name: name("conf")}}, 2)
+	r.Clusters[0].Reading.Unread = slices.Repeat([]auditrecord.Item{{Name: name("conf")}}, 2)
 	all, names := junitOf(t, r)
 	require.Equal(t, 2, all.Suites[0].Skipped)
 	require.Equal(t, []string{"my-cluster/conf", "my-cluster/conf (2)"}, names[2:])

@@ -9,6 +9,7 @@ import (
 	"unicode"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/rabbitmq/profile"
@@ -272,14 +273,14 @@ func (p *plan) dropRefusedLimits() {
 }
 
 // listUnreadLimits returns an item for each name and reason among the limits that are not simulated.
-func (p *plan) listUnreadLimits() (items []Item) {
+func (p *plan) listUnreadLimits() (items []auditrecord.Item) {
 	for _, alike := range grouped(p.unreadLimits, func(u unreadLimit) string { return u.Name + string(u.why) }) {
 		var queues []result.Text
 		for _, u := range alike {
 			queues = append(queues, u.queues)
 		}
 		first := alike[0]
-		items = append(items, Item{Name: i18n.Raw(first.Name), ID: "unread:" + first.Name, At: placeOf(cmp.Or(first.At, p.At)),
+		items = append(items, auditrecord.Item{Name: i18n.Raw(first.Name), ID: "unread:" + first.Name, At: placeOf(cmp.Or(first.At, p.At)),
 			Text: i18n.Textf(first.why, abridged(queues))})
 	}
 	return items

@@ -11,6 +11,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/gate"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
@@ -50,7 +51,7 @@ func TestATopicsOwnRetentionIsAFinding(t *testing.T) {
 	require.Len(t, c.Findings, 1)
 
 	f := c.Findings[0]
-	require.Equal(t, Critical, f.Severity)
+	require.Equal(t, auditrecord.Critical, f.Severity)
 	require.Equal(t, "acknowledged messages expire before they are consumed", f.Effects[0].En)
 	require.Equal(t, "retention.ms=604800000 for orders", f.Change[0].En)
 	require.NotContains(t, f.Note.En, "clock", "that is the note of the same change against another cause")
@@ -210,7 +211,7 @@ func TestLimitsLeaveNoQueueOut(t *testing.T) {
 	}
 	p := read(t, importer.Options{}, rabbitFiles(3, "4.2.0", strings.Join(queues, ","), "")...)
 
-	c := &Cluster{Reading: p.reading()}
+	c := &auditrecord.Cluster{Reading: p.reading()}
 	require.False(t, fails(t, c, "loss"))
 	require.True(t, fails(t, c, "uncertain"))
 	require.Len(t, p.kinds, maxKinds)

@@ -33,7 +33,7 @@ var (
 )
 
 // follow makes the changes of a finding in each file that it names for the setting.
-func (d *deployment) follow(t *testing.T, f Finding) {
+func (d *deployment) follow(t *testing.T, f auditrecord.Finding) {
 	if f.Plan != nil {
 		return
 	}
@@ -57,7 +57,7 @@ func (d *deployment) follow(t *testing.T, f Finding) {
 		m := printedSetting.FindStringSubmatch(change.En)
 		require.NotNil(t, m, "%q cannot be written into a file", change.En)
 		for i, file := range d.files {
-			if slices.ContainsFunc(f.Settings, func(s Setting) bool { return s.Key == m[1] && s.At.File == file.Name }) {
+			if slices.ContainsFunc(f.Settings, func(s auditrecord.Setting) bool { return s.Key == m[1] && s.At.File == file.Name }) {
 				d.files[i].Data = []byte(withLine(string(file.Data), m[1], change.En))
 			}
 		}
@@ -87,7 +87,7 @@ func (d *deployment) read(t *testing.T) (*importer.Inventory, *plan) {
 	return inv, p
 }
 
-func hasFix(f Finding) bool { return len(f.Change) > 0 && f.Plan == nil }
+func hasFix(f auditrecord.Finding) bool { return len(f.Change) > 0 && f.Plan == nil }
 
 const endOfSettings = "# end of the settings\n"
 
@@ -175,8 +175,10 @@ func TestFollowingTheFixesClosesTheLoop(t *testing.T) {
 					continue
 				}
 				require.NotEmpty(t, f.Failures, "the files have a mistake: %s", f.Title.En)
-				hadNoFix := func(before Finding) bool { return !hasFix(before) && slices.Contains(before.Failures, f.Failures[0]) }
-				wasCost := func(before Finding) bool {
+				hadNoFix := func(before auditrecord.Finding) bool {
+					return !hasFix(before) && slices.Contains(before.Failures, f.Failures[0])
+				}
+				wasCost := func(before auditrecord.Finding) bool {
 					return strings.Contains(before.Price.En, "if "+strings.ToLower(f.Title.En)+",")
 				}
 				wasTold := slices.ContainsFunc(findings, hadNoFix) || slices.ContainsFunc(findings, wasCost)

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/report"
@@ -31,9 +32,9 @@ func readAdviceCase(t *testing.T, pattern, version string) *plan {
 	return read(t, importer.Options{Version: version}, files...)
 }
 
-func printInOneLine(t *testing.T, c *Cluster, verbose bool) string {
+func printInOneLine(t *testing.T, c *auditrecord.Cluster, verbose bool) string {
 	var b strings.Builder
-	require.NoError(t, (&Report{Clusters: []*Cluster{c}}).Write(&b, "table", report.Options{Verbose: verbose}))
+	require.NoError(t, reportOf(c).Write(&b, "table", report.Options{Verbose: verbose}))
 	return strings.Join(strings.Fields(b.String()), " ")
 }
 
@@ -106,11 +107,11 @@ func TestDLedgersRecoveryLosesMessages(t *testing.T) {
 
 func TestAFixOfASharedLineSaysSo(t *testing.T) {
 	for line, warns := range map[int]bool{7: true, 8: false} {
-		at := func(line int) []Setting {
-			return []Setting{{From: importer.FromFile, At: Place{"compose.yaml", line, 1}}}
+		at := func(line int) []auditrecord.Setting {
+			return []auditrecord.Setting{{From: importer.FromFile, At: auditrecord.Place{File: "compose.yaml", Line: line, Column: 1}}}
 		}
-		fixed := &Cluster{Reading: Reading{Settings: at(7)}, Findings: []Finding{{Settings: at(7), Change: raw([]string{"a=3"})}}}
-		warnOfSharedLines([]*Cluster{fixed, {Reading: Reading{Settings: at(line)}}})
+		fixed := &auditrecord.Cluster{Reading: auditrecord.Reading{Settings: at(7)}, Findings: []auditrecord.Finding{{Settings: at(7), Change: raw([]string{"a=3"})}}}
+		warnOfSharedLines([]*auditrecord.Cluster{fixed, {Reading: auditrecord.Reading{Settings: at(line)}}})
 		require.Equal(t, warns, !fixed.Findings[0].Note.IsZero())
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -148,7 +149,7 @@ func TestInjectedMistakesAreFound(t *testing.T) {
 			}
 			require.False(t, shows(sound), "%+v", d)
 			c := audited(t, only(faulty, m.failure), 0)
-			require.True(t, slices.ContainsFunc(c.Findings, func(f Finding) bool {
+			require.True(t, slices.ContainsFunc(c.Findings, func(f auditrecord.Finding) bool {
 				return (f.Loss || !m.loss) && slices.ContainsFunc(f.Failures, func(id string) bool { return strings.HasPrefix(id, m.failure) })
 			}), "%+v", c.Findings)
 			require.True(t, fails(t, c, map[bool]string{true: "loss", false: "outage=60s"}[m.loss]))

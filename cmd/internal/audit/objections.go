@@ -154,10 +154,10 @@ func abridgeConditions(list []result.Text) result.Text {
 
 // describeObjections returns a finding about problems that are all objections, without their effects.
 // It is never Healthy, because clients can use such a cluster.
-func (s *study) describeObjections(problems []problem) Finding {
+func (s *study) describeObjections(problems []problem) auditrecord.Finding {
 	first, base := leading(problems), s.plans[0]
 	g := first.symptom.ground()
-	f := Finding{ID: string(g.Kind), Title: capital(s.failures[first.failure].text), Cause: s.wordCause(first), aspect: g.Label.Text()}
+	f := auditrecord.Finding{ID: string(g.Kind), Title: capital(s.failures[first.failure].text), Cause: s.wordCause(first), Aspect: g.Label.Text()}
 
 	f.Affects = base.kindNames(func(k int) bool { return hasKind(problems, k) })
 	if slices.ContainsFunc(problems, func(p problem) bool { return p.symptom.concernsCluster() }) {
@@ -170,12 +170,12 @@ func (s *study) describeObjections(problems []problem) Finding {
 }
 
 // addObjections adds an effect for each kind of objection among some problems, with the failures that have it.
-func (s *study) addObjections(f *Finding, problems []problem) {
+func (s *study) addObjections(f *auditrecord.Finding, problems []problem) {
 	for _, alike := range grouped(problems, func(p problem) symptom { return p.symptom }) {
 		first := leading(alike)
 		var others []result.Text
 		for _, p := range alike {
-			f.dependent = f.dependent || (p.fixes > 0 && !s.isOriginal(p))
+			f.Dependent = f.Dependent || (p.fixes > 0 && !s.isOriginal(p))
 			f.Failures = sliceutil.AppendNew(f.Failures, s.failures[p.failure].id)
 			if p.failure != first.failure {
 				others = sliceutil.AppendNew(others, s.failures[p.failure].condition())
@@ -196,8 +196,8 @@ func (s *study) addObjections(f *Finding, problems []problem) {
 		if len(others) > 0 {
 			text = i18n.Textf("%s; likewise %s", text, abridgeConditions(others))
 		}
-		f.Effects, f.Severity = append(f.Effects, text), cmp.Or(f.Severity, High)
-		f.hasObjection = true
+		f.Effects, f.Severity = append(f.Effects, text), cmp.Or(f.Severity, auditrecord.High)
+		f.HasObjection = true
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	objections "github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
@@ -40,12 +41,12 @@ func TestAClusterThatStaysSplitIsAFinding(t *testing.T) {
 
 	f := c.Findings[0]
 	require.Equal(t, "partition-handling", f.ID)
-	require.Equal(t, High, f.Severity)
+	require.Equal(t, auditrecord.High, f.Severity)
 	require.Equal(t, []string{"freezes", "cut-off"}, f.Failures)
 	require.Contains(t, f.Effects[0].En, "the sides run as separate clusters; likewise if a node is partitioned")
 	require.Contains(t, f.Cause.En, "until an operator restarts one side")
 	require.Equal(t, "the cluster recovers by itself", f.After.En)
-	printed := strings.Fields(rendered(t, &Report{Schema: Schema, Clusters: []*Cluster{c}}, "table", "en"))
+	printed := strings.Fields(rendered(t, reportOf(c), "table", "en"))
 	require.Contains(t, strings.Join(printed, " "), "discard the acknowledged messages of mirrored queues")
 	require.True(t, fails(t, c, "loss,uncertain"))
 
@@ -58,13 +59,13 @@ func TestAClusterThatStaysSplitIsAFinding(t *testing.T) {
 func TestAFixForAnOutageAndASplitIsOneFinding(t *testing.T) {
 	testflag.Long(t)
 	c := audited(t, only(readSplitting(t, "3.11.0", "ignore"), "freezes"), maxFixes)
-	about := slices.DeleteFunc(c.Findings, func(f Finding) bool { return f.ID != "partition-handling" && f.ID != "stuck" })
+	about := slices.DeleteFunc(c.Findings, func(f auditrecord.Finding) bool { return f.ID != "partition-handling" && f.ID != "stuck" })
 	require.Len(t, about, 1)
 
 	f := about[0]
 	require.Regexp(t, "^reads are down .* the sides run as separate clusters", i18n.Join(f.Effects, "; ").En)
 	require.Regexp(t, "^these reads .*; the cluster recovers by itself", f.After.En)
-	require.Equal(t, High, f.Severity)
+	require.Equal(t, auditrecord.High, f.Severity)
 	require.Empty(t, f.Checks, "ignoring the split would leave the outage")
 }
 
@@ -112,7 +113,7 @@ func TestAnIgnoredObjectionStaysInTheRecord(t *testing.T) {
 	require.Contains(t, namesOf(ignored.Ignored), name("stuck"))
 	require.Equal(t, told.Record, ignored.Record)
 
-	for _, pair := range [][2]*Cluster{{ignored, told}, {told, ignored}} {
+	for _, pair := range [][2]*auditrecord.Cluster{{ignored, told}, {told, ignored}} {
 		isWorse, text := compareAudits(t, pair[0], pair[1])
 		require.False(t, isWorse, text)
 		require.NotContains(t, text, "recover")
@@ -125,7 +126,7 @@ func TestTheExitOfTheFailedBrokerIsToldButNoFinding(t *testing.T) {
 	c := audited(t, only(read(t, importer.Options{Nodes: 3, Version: "3.6"}, file), "loses-power", "disk-full"), 0)
 	require.Empty(t, c.Findings)
 
-	r := &Report{Schema: Schema, Clusters: []*Cluster{c}}
+	r := reportOf(c)
 	for _, format := range Formats {
 		text := strings.Join(strings.Fields(rendered(t, r, format, "en")), " ")
 		require.Contains(t, text, "a server exits on its own (if a broker loses power and if a broker runs out of disk space)", format)
@@ -140,7 +141,7 @@ func TestOmittedConditionsAreCountedAsFailures(t *testing.T) {
 }
 
 // auditPlanted audits a single node whose runs have nothing but what plant adds.
-func auditPlanted(t *testing.T, plant func(*result.Result)) *Cluster {
+func auditPlanted(t *testing.T, plant func(*result.Result)) *auditrecord.Cluster {
 	p := only(read(t, importer.Options{Nodes: 1}, "rabbitmq.conf\nheartbeat = 10"), "dies")
 	s, err := examine(t.Context(), newPlayer(Options{Inspect: func(r *result.Result) {
 		r.Incidents, r.Harms = nil, nil

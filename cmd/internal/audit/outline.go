@@ -4,13 +4,15 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+
+	"github.com/mqsim/mqsim/internal/auditrecord"
 )
 
 // This file describes a cluster without simulating it, so that the gate can tell whether a change needs an audit.
 
 // outline returns the audit without any effects. Its record has a digest of all that decides them: the scenario of each failure and timing,
 // how a failure is judged, and for which topics and servers each one stands.
-func (p *plan) outline() (*Cluster, error) {
+func (p *plan) outline() (*auditrecord.Cluster, error) {
 	s := newStudy(nil, p, 0)
 	s.before = make([]outcome, len(s.failures))
 	s.after = s.before

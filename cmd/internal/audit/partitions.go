@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/result"
@@ -31,7 +32,7 @@ func (p *plan) stateOf(fact *importer.Fact) string {
 
 // fromPartitions completes a finding with the partitions in its state; it returns none if there is no such partition.
 // Those that lack the same brokers, with the same consequence, share one sentence and the place of the first.
-func (p *plan) fromPartitions(f Finding) []Finding {
+func (p *plan) fromPartitions(f auditrecord.Finding) []auditrecord.Finding {
 	var facts []*importer.Fact
 	for i := range p.Facts {
 		if p.stateOf(&p.Facts[i]) == f.ID {
@@ -45,10 +46,10 @@ func (p *plan) fromPartitions(f Finding) []Finding {
 		f.Effects, f.Places = append(f.Effects, p.describePartitions(alike)), sliceutil.AppendNew(f.Places, placeOf(alike[0].At))
 	}
 	for _, ofTopic := range grouped(facts, func(fact *importer.Fact) string { return fact.Topic }) {
-		f.subjects = append(f.subjects, ofTopic[0].Topic)
+		f.Subjects = append(f.Subjects, ofTopic[0].Topic)
 	}
-	f.Affects = abridged(raw(f.subjects))
-	return []Finding{f}
+	f.Affects = abridged(raw(f.Subjects))
+	return []auditrecord.Finding{f}
 }
 
 // describePartitions counts partitions in the same state, and names a few.

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -84,7 +85,7 @@ func TestISRBelowMinimumFailsEveryGate(t *testing.T) {
 		"\tTopic: orders\tPartition: 0\tLeader: 1\tReplicas: 1,2,3\tIsr: 1"
 	for isr, want := range map[string]bool{"\n": true, ",2\n": false} {
 		p := read(t, importer.Options{}, topic+isr)
-		c := &Cluster{Findings: slices.Concat(p.presentFaults(), p.missingVolumes(), p.latentFaults())}
+		c := &auditrecord.Cluster{Findings: slices.Concat(p.presentFaults(), p.missingVolumes(), p.latentFaults())}
 		require.Len(t, c.Findings, 1)
 		require.Equal(t, want, fails(t, c, "loss"))
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/advice/spelling"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
@@ -31,12 +32,12 @@ var roleNames = map[string]i18n.Msg{
 	"zookeeper": "ZooKeeper", "zk": "ZooKeeper", "namesrv": "NameServer",
 }
 
-func (p *plan) reading() Reading {
-	r := Reading{Files: p.Reading.Files, Servers: p.servers(), Settings: []Setting{p.version()},
+func (p *plan) reading() auditrecord.Reading {
+	r := auditrecord.Reading{Files: p.Reading.Files, Servers: p.servers(), Settings: []auditrecord.Setting{p.version()},
 		Skipped: items(p.Reading.Skipped), Unread: items(p.Reading.Unread)}
 	for _, g := range p.Together {
 		if !g.Rack {
-			r.Servers = append(r.Servers, Item{Name: i18n.Names(g.Hosts), Text: i18n.T("on one machine, so they fail together")})
+			r.Servers = append(r.Servers, auditrecord.Item{Name: i18n.Names(g.Hosts), Text: i18n.T("on one machine, so they fail together")})
 		}
 	}
 	for _, g := range p.zones() {
@@ -44,7 +45,7 @@ func (p *plan) reading() Reading {
 		if g.From == importer.Assumed {
 			text = i18n.Textf("assumed to hold %s", text)
 		}
-		r.Zones = append(r.Zones, Item{Name: zoneName(g), Text: text, At: placeOf(g.At)})
+		r.Zones = append(r.Zones, auditrecord.Item{Name: zoneName(g), Text: text, At: placeOf(g.At)})
 	}
 	for _, key := range deciding[p.Model] {
 		if c := parseChange(key); p.applies(c.section, c.name) {
@@ -62,16 +63,16 @@ func (p *plan) reading() Reading {
 		}
 	}
 	for i, s := range r.Settings {
-		r.Settings[i] = s.asWritten()
+		r.Settings[i] = asWritten(s)
 	}
 	r.Topics = p.topics()
 	if len(p.temporary) > 0 {
-		r.Skipped = append(r.Skipped, Item{Name: abridged(raw(p.temporary)),
+		r.Skipped = append(r.Skipped, auditrecord.Item{Name: abridged(raw(p.temporary)),
 			Text: i18n.T("exclusive, auto-delete and non-durable queues are not meant to survive a failure")})
 	}
 	for _, n := range p.opt.Copies {
 		if p.Model == kafka && (n > p.count("brokers") || len(p.Streams) > 0) {
-			r.Skipped = append(r.Skipped, Item{Name: i18n.Raw("--copies " + strconv.Itoa(n)),
+			r.Skipped = append(r.Skipped, auditrecord.Item{Name: i18n.Raw("--copies " + strconv.Itoa(n)),
 				Text: i18n.T("it applies only if no file lists topics, and only up to the number of brokers")})
 		}
 	}
@@ -81,44 +82,44 @@ func (p *plan) reading() Reading {
 		}
 	}
 	if len(p.leftOut) > 0 {
-		r.Unread = append(r.Unread, Item{Name: abridged(p.leftOut), At: placeOf(p.At), OverLimit: true,
+		r.Unread = append(r.Unread, auditrecord.Item{Name: abridged(p.leftOut), At: placeOf(p.At), OverLimit: true,
 			Text: i18n.Textf("only the %d weakest kinds of topics or queues are simulated; audit the others in a file of their own", maxKinds)})
 	}
 	if p.Version.From != "" { // otherwise the cluster is a scenario's
 		for _, w := range p.Warnings() {
 			name := cmp.Or(w.Path, filepath.Base(w.File))
 			w.Path = ""
-			r.Warnings = append(r.Warnings, Item{Name: i18n.Raw(name), Text: w.Description(), At: Place{w.File, w.Line, w.Col}})
+			r.Warnings = append(r.Warnings, auditrecord.Item{Name: i18n.Raw(name), Text: w.Description(), At: auditrecord.Place{w.File, w.Line, w.Col}})
 		}
 	}
 	return r
 }
 
 // topics lists the simulated kinds, each followed by what it covers.
-func (p *plan) topics() (list []Item) {
+func (p *plan) topics() (list []auditrecord.Item) {
 	for i := range p.kinds {
 		k := &p.kinds[i]
 		if p.Model != rocketmq && (len(k.labels) > 0 || k.crowded > 0 || p.Model == rabbitmq) {
-			list = append(list, Item{Name: k.text, Text: p.describe(k), At: placeOf(k.at)})
+			list = append(list, auditrecord.Item{Name: k.text, Text: p.describe(k), At: placeOf(k.at)})
 		}
 		if len(k.safer) > 0 {
-			list = append(list, Item{Name: abridged(k.safer), Text: i18n.Textf("at least as safe as %s, so not simulated separately", k.labels[0])})
+			list = append(list, auditrecord.Item{Name: abridged(k.safer), Text: i18n.Textf("at least as safe as %s, so not simulated separately", k.labels[0])})
 		}
 	}
 	return list
 }
 
-func items(list []importer.Omission) (out []Item) {
+func items(list []importer.Omission) (out []auditrecord.Item) {
 	for _, o := range list {
-		if !slices.ContainsFunc(out, func(item Item) bool { return item.Name.En == o.Name && item.Text == o.Why }) {
-			out = append(out, Item{Name: i18n.Raw(o.Name), Text: o.Why, At: placeOf(o.At), Assumed: o.Assumed, OverLimit: o.OverLimit, ID: o.ID})
+		if !slices.ContainsFunc(out, func(item auditrecord.Item) bool { return item.Name.En == o.Name && item.Text == o.Why }) {
+			out = append(out, auditrecord.Item{Name: i18n.Raw(o.Name), Text: o.Why, At: placeOf(o.At), Assumed: o.Assumed, OverLimit: o.OverLimit, ID: o.ID})
 		}
 	}
 	return out
 }
 
 // servers lists what was taken as servers. Neighbours with the same roles and image share an item.
-func (p *plan) servers() (out []Item) {
+func (p *plan) servers() (out []auditrecord.Item) {
 	for list := p.Reading.Servers; len(list) > 0; {
 		first := list[0]
 		var names []string
@@ -140,7 +141,7 @@ func (p *plan) servers() (out []Item) {
 		if first.Image != "" {
 			text = i18n.Textf("%s (%s)", text, first.Image)
 		}
-		out = append(out, Item{Name: i18n.Join(raw(names), ", "), Text: text, At: placeOf(first.At)})
+		out = append(out, auditrecord.Item{Name: i18n.Join(raw(names), ", "), Text: text, At: placeOf(first.At)})
 	}
 	return out
 }
@@ -163,31 +164,33 @@ func (p *plan) describe(k *kind) result.Text {
 	return i18n.Join(parts, ", ")
 }
 
-func (p *plan) settingFrom(v importer.Value) Setting {
-	s := Setting{Key: cmp.Or(v.Key, v.Name), Value: v.Value, From: cmp.Or(v.From, importer.FromFile), At: placeOf(cmp.Or(v.At, p.At)), written: v.Written}
-	s.lineUnknown = v.At.File != "" && v.At.Line == 0
+func (p *plan) settingFrom(v importer.Value) auditrecord.Setting {
+	s := auditrecord.Setting{Key: cmp.Or(v.Key, v.Name), Value: v.Value, From: cmp.Or(v.From, importer.FromFile),
+		At: placeOf(cmp.Or(v.At, p.At)), Written: v.Written}
+	s.LineUnknown = v.At.File != "" && v.At.Line == 0
 	if v.From == importer.FromOperator || v.From == importer.FromChart { // the origin's usual name may not fit
-		s.source = v.Why
+		s.DefaultOf = v.Why
 	}
 	return s
 }
 
 // asWritten returns the setting as the files have it, even if another value is simulated.
-func (s Setting) asWritten() Setting {
-	if s.written != "" {
-		s.Value, s.From, s.written = s.written, importer.FromFile, ""
+func asWritten(s auditrecord.Setting) auditrecord.Setting {
+	if s.Written != "" {
+		s.Value, s.Written = s.Written, ""
+		s.From = importer.FromFile
 	}
 	return s
 }
 
-func (p *plan) version() Setting {
+func (p *plan) version() auditrecord.Setting {
 	s := p.settingFrom(p.Version)
 	s.Key = "version"
 	return s
 }
 
 // settings returns the value of a setting with its origin; one for each distinct value if hosts differ.
-func (p *plan) settings(section models.Section, name string) (out []Setting) {
+func (p *plan) settings(section models.Section, name string) (out []auditrecord.Setting) {
 	shared := importer.Value{Name: name, From: importer.FromBroker}
 	if section == models.Topology {
 		shared.From = importer.Assumed
@@ -205,12 +208,12 @@ func (p *plan) settings(section models.Section, name string) (out []Setting) {
 	if section != models.Broker {
 		s := p.settingFrom(shared)
 		if section != models.Topology && shared.At.IsZero() { // a client's setting does not belong in a broker's file
-			s.At = Place{}
+			s.At = auditrecord.Place{}
 		}
 		if p.applies(models.ProducerSection, s.Key) && p.applies(models.ConsumerSection, s.Key) {
 			s.Of = map[models.Section]result.Text{models.ProducerSection: i18n.T("producers"), models.ConsumerSection: i18n.T("consumers")}[section]
 		}
-		return []Setting{s}
+		return []auditrecord.Setting{s}
 	}
 	key := p.Setting(section, name).Key
 	var hosts [][]string
@@ -232,7 +235,7 @@ func (p *plan) settings(section models.Section, name string) (out []Setting) {
 		}
 		v.Key = cmp.Or(v.Key, key)
 		own := p.settingFrom(v)
-		i := slices.IndexFunc(out, func(s Setting) bool {
+		i := slices.IndexFunc(out, func(s auditrecord.Setting) bool {
 			return s.Value == own.Value && s.At.File == own.At.File && (s.From != importer.FromFile || s.At == own.At)
 		})
 		if i < 0 {
@@ -240,7 +243,7 @@ func (p *plan) settings(section models.Section, name string) (out []Setting) {
 		}
 		hosts[i] = append(hosts[i], host)
 	}
-	differ := slices.ContainsFunc(out, func(s Setting) bool { return s.Value != out[0].Value })
+	differ := slices.ContainsFunc(out, func(s auditrecord.Setting) bool { return s.Value != out[0].Value })
 	for i := 0; differ && i < len(out); i++ {
 		out[i].Of = abridged(raw(hosts[i]))
 	}
@@ -253,7 +256,7 @@ func (p *plan) settings(section models.Section, name string) (out []Setting) {
 }
 
 // settingOf returns a setting or a policy key of a kind.
-func (p *plan) settingOf(k *kind, section models.Section, name string) Setting {
+func (p *plan) settingOf(k *kind, section models.Section, name string) auditrecord.Setting {
 	v := importer.Value{Name: name, From: importer.FromBroker, At: k.at}
 	if own := find(slices.Concat(k.settings, k.policy), name); own != nil {
 		v = *own
@@ -268,7 +271,7 @@ func (p *plan) settingOf(k *kind, section models.Section, name string) Setting {
 }
 
 // factorOf returns the replication factor of a kind of topics.
-func (p *plan) factorOf(k *kind) Setting {
+func (p *plan) factorOf(k *kind) auditrecord.Setting {
 	if k.replicas == 0 {
 		return p.settings(models.Broker, defaultFactor)[0]
 	}
@@ -281,10 +284,10 @@ func (p *plan) factorOf(k *kind) Setting {
 }
 
 // picture lists the simulated servers.
-func (p *plan) picture() (hosts []Host) {
+func (p *plan) picture() (hosts []auditrecord.Host) {
 	zones, failures := p.zones(), p.failures()
 	for _, name := range p.hosts {
-		h := Host{Name: name, Role: roleNames[roleOf(name)].Text(), Coordinator: !storesMessages(name)}
+		h := auditrecord.Host{Name: name, Role: roleNames[roleOf(name)].Text(), Coordinator: !storesMessages(name)}
 		switch {
 		case h.Coordinator:
 		case p.Model == rocketmq && strings.HasSuffix(name, "-0"):

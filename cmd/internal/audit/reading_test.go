@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/report"
 )
 
@@ -29,7 +30,7 @@ func TestEveryWarningOfImportIsInTheReport(t *testing.T) {
 		for _, c := range inv.Clusters {
 			p, err := newPlan(c, Options{})
 			require.NoError(t, err)
-			r.Clusters = append(r.Clusters, &Cluster{Name: c.Name, Reading: p.reading()})
+			r.Clusters = append(r.Clusters, &auditrecord.Cluster{Name: c.Name, Reading: p.reading()})
 		}
 		letters := func(text string) string {
 			return strings.Join(strings.FieldsFunc(strings.NewReplacer("&#39;", "", "&#34;", "").Replace(text), func(r rune) bool { return r < 'a' || r > 'z' }), "")

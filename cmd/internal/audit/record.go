@@ -20,7 +20,7 @@ var recordedSymptoms = [...]auditrecord.Symptom{
 	writes: auditrecord.Writes, reads: auditrecord.Reads, joins: auditrecord.Reads,
 }
 
-func (s *study) record(findings []Finding) *auditrecord.Record {
+func (s *study) record(findings []auditrecord.Finding) *auditrecord.Record {
 	p := s.plans[0]
 	r := &auditrecord.Record{Scenario: p.Scenario, Settings: p.recordSettings(), Topics: p.recordTopics(), Effects: s.recordEffects(s.before),
 		Servers: map[string][]string{}, Margins: p.recordMargins(), Inherited: p.recordInherited(), WithObjections: true,
@@ -30,8 +30,8 @@ func (s *study) record(findings []Finding) *auditrecord.Record {
 	}
 
 	for i := range findings {
-		if f := &findings[i]; f.subjects != nil {
-			r.Subjects[f.ID] = f.subjects
+		if f := &findings[i]; f.Subjects != nil {
+			r.Subjects[f.ID] = f.Subjects
 		}
 	}
 
@@ -93,8 +93,8 @@ func (p *plan) recordObjections(f *failure, o *outcome) (list []auditrecord.Effe
 	return list
 }
 
-func (p *plan) recordSettings() map[string]auditrecord.Setting {
-	all := map[string]auditrecord.Setting{}
+func (p *plan) recordSettings() map[string]auditrecord.SimulatedSetting {
+	all := map[string]auditrecord.SimulatedSetting{}
 	add := func(prefix, topic string, section models.Section, values []importer.Value) {
 		for _, v := range values {
 			one := p.recordValue(section, v)
@@ -130,7 +130,7 @@ func (p *plan) recordInherited() map[string]string {
 }
 
 // recordHosts adds each broker's value of the settings in which brokers differ. Which value counts as the shared one is arbitrary.
-func (p *plan) recordHosts(all map[string]auditrecord.Setting) {
+func (p *plan) recordHosts(all map[string]auditrecord.SimulatedSetting) {
 	var names []string
 	for _, h := range p.Hosts {
 		for _, v := range h.Settings {
@@ -150,8 +150,8 @@ func (p *plan) recordHosts(all map[string]auditrecord.Setting) {
 	}
 }
 
-func (p *plan) recordValue(section models.Section, v importer.Value) auditrecord.Setting {
-	one := auditrecord.Setting{Value: cmp.Or(v.Written, v.Value), At: placeOf(v.At).short()}
+func (p *plan) recordValue(section models.Section, v importer.Value) auditrecord.SimulatedSetting {
+	one := auditrecord.SimulatedSetting{Value: cmp.Or(v.Written, v.Value), At: placeOf(v.At).Short()}
 	if p.applies(section, v.Name) {
 		one.Default, _ = p.set.Default(p.set.Table().Find(section, v.Name))
 	}

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/report"
 )
@@ -21,7 +22,7 @@ func (r *Report) Write(w io.Writer, format string, o report.Options) error {
 	t := translator(cmp.Or(o.Lang, "en"))
 	switch format {
 	case "json":
-		return writeJSON(w, r)
+		return writeJSON(w, r.Report)
 	case "sarif":
 		return writeJSON(w, r.sarif(t))
 	case "junit", "junit-strict":
@@ -37,11 +38,11 @@ func (r *Report) Write(w io.Writer, format string, o report.Options) error {
 		screen.sections("", r.overview(t))
 	}
 	for i, c := range r.Clusters {
-		v := c.brief(t)
+		v := briefViewOf(c, t)
 		if o.Verbose {
-			v = c.view(t)
+			v = viewOf(c, t)
 		}
-		if k := slices.IndexFunc(r.Clusters[:i], c.sameOutcome); k >= 0 {
+		if k := slices.IndexFunc(r.Clusters[:i], func(other *auditrecord.Cluster) bool { return haveSameOutcome(c, other) }); k >= 0 {
 			v.Verdict = t.say("%s The findings and the downtime are the same as for %s.", v.Verdict, r.Clusters[k].Name)
 			v.Findings, v.Caveat, v.Failures = nil, "", grid{}
 		}
@@ -62,18 +63,18 @@ func (r *Report) overview(t translator) []section {
 	}
 	s := section{Label: t.say("Verdicts on %d clusters", len(r.Clusters))}
 	for _, c := range r.Clusters {
-		verdict, _ := c.verdict(t)
+		verdict, _ := wordVerdict(c, t)
 		s.Rows = append(s.Rows, row{Name: c.Name, Text: verdict})
 	}
 	return append(r.errorSections(t), s)
 }
 
-// sameOutcome reports whether two clusters have findings, and differ in them only by their places in the files.
-func (c *Cluster) sameOutcome(other *Cluster) bool {
-	return len(c.Findings) > 0 && reflect.DeepEqual(c.failureGrid("en"), other.failureGrid("en")) &&
-		slices.EqualFunc(c.Findings, other.Findings, func(a, b Finding) bool {
+// haveSameOutcome reports whether two clusters have findings, and differ in them only by their places in the files.
+func haveSameOutcome(c, other *auditrecord.Cluster) bool {
+	return len(c.Findings) > 0 && reflect.DeepEqual(failureGridOf(c, "en"), failureGridOf(other, "en")) &&
+		slices.EqualFunc(c.Findings, other.Findings, func(a, b auditrecord.Finding) bool {
 			a.At, a.Settings, b.At, b.Settings = nil, nil, nil, nil // the reading of each cluster shows its settings
-			return reflect.DeepEqual(a.view(0, "en"), b.view(0, "en"))
+			return reflect.DeepEqual(findingViewOf(&a, 0, "en"), findingViewOf(&b, 0, "en"))
 		})
 }
 
@@ -178,7 +179,7 @@ func (p *terminal) grid(g *grid) {
 	}
 }
 
-var severityMarks = map[Severity]string{Critical: "🔴", High: "🟠", Medium: "🟡"}
+var severityMarks = map[auditrecord.Severity]string{auditrecord.Critical: "🔴", auditrecord.High: "🟠", auditrecord.Medium: "🟡"}
 
 func markdownSections(b *strings.Builder, t translator, list []section) {
 	for _, s := range list {

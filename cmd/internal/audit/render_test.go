@@ -13,6 +13,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
@@ -26,55 +27,59 @@ func name(s string) result.Text { return result.Text{En: s} }
 
 // sample is a report of a cluster with two findings, and of one without any.
 func sample() *Report {
-	at := func(line int) Place { return Place{"deploy/my compose.yaml", line, 5} }
-	factor := Setting{Key: "KAFKA_DEFAULT_REPLICATION_FACTOR", Value: "1", From: importer.FromImage, At: at(3)}
+	at := func(line int) auditrecord.Place {
+		return auditrecord.Place{File: "deploy/my compose.yaml", Line: line, Column: 5}
+	}
+	factor := auditrecord.Setting{Key: "KAFKA_DEFAULT_REPLICATION_FACTOR", Value: "1", From: importer.FromImage, At: at(3)}
 	zone := func(id string) result.Text { return text("zone "+id, "可用区 "+id) }
-	bad := &Cluster{
+	bad := &auditrecord.Cluster{
 		Name: "compose.yaml", Model: "kafka", Version: "3.9",
 		Size: text("2 brokers, 1 controller (Kafka 3.9 assumed)", "2 个 broker、1 个 controller（假定为 Kafka 3.9）"),
-		Reading: Reading{
+		Reading: auditrecord.Reading{
 			Files:    []string{"deploy/my compose.yaml"},
-			Servers:  []Item{{Name: name("k1, k2"), Text: name("broker (apache/kafka)"), At: at(3)}},
-			Settings: []Setting{factor, {Key: "KAFKA_MIN_INSYNC_REPLICAS", Value: "1", From: importer.FromFile, At: at(7)}},
-			Skipped:  []Item{{Name: name("<ui>"), Text: text("it is no broker", "不是 broker"), At: at(20)}},
+			Servers:  []auditrecord.Item{{Name: name("k1, k2"), Text: name("broker (apache/kafka)"), At: at(3)}},
+			Settings: []auditrecord.Setting{factor, {Key: "KAFKA_MIN_INSYNC_REPLICAS", Value: "1", From: importer.FromFile, At: at(7)}},
+			Skipped:  []auditrecord.Item{{Name: name("<ui>"), Text: text("it is no broker", "不是 broker"), At: at(20)}},
 		},
-		Hosts: []Host{
+		Hosts: []auditrecord.Host{
 			{Name: "controller-1", Role: name("controller"), Coordinator: true, Zone: zone("a"), Machine: "controller-1"},
 			{Name: "broker-1", Alias: "k1", Role: name("broker"), Zone: zone("a"), Machine: "broker-1", Failures: []string{"dies"}},
 			{Name: "broker-2", Alias: "k2", Role: name("broker"), Zone: zone("b"), Machine: "broker-2"},
 		},
-		Findings: []Finding{
-			{ID: "default-copies", Severity: Critical, Title: text("A broker crashes", "broker 崩溃"), Failures: []string{"dies"},
+		Findings: []auditrecord.Finding{
+			{ID: "default-copies", Severity: auditrecord.Critical, Title: text("A broker crashes", "broker 崩溃"), Failures: []string{"dies"},
 				Affects: name("orders[0]"), Cause: text("broker-1 is down, and it holds the only replica", "broker-1 宕机，且只有它有副本"),
 				Effects:  []result.Text{text("writes are down until the failure is repaired", "写入中断，直到故障修复"), text("messages are lost", "消息丢失")},
-				Settings: []Setting{factor}, Change: []result.Text{name("KAFKA_DEFAULT_REPLICATION_FACTOR=3")},
+				Settings: []auditrecord.Setting{factor}, Change: []result.Text{name("KAFKA_DEFAULT_REPLICATION_FACTOR=3")},
 				After: text("these writes resume after 9 s", "这些写入在 9 秒后恢复"), Price: text("each replica uses disk space", "每个副本都占用磁盘空间"),
 				Note: text("Reassign existing topics.", "已有 topic 需重新分配。"), Loss: true, Outage: result.Never,
-				At: []string{at(3).String()}, Places: []Place{at(3)}},
+				At: []string{at(3).String()}, Places: []auditrecord.Place{at(3)}},
 			{ID: "no-volume", Title: text("Containers are recreated (from the file)", "容器被重建（来自文件）"),
 				Effects: []result.Text{text("no volume holds the data of k1", "k1 的数据没有挂载卷")},
 				Change:  []result.Text{text("a volume for each server", "为每台服务器挂载卷")}, Loss: true,
-				At: []string{at(3).String(), at(9).String()}, Places: []Place{at(3), at(9)}},
+				At: []string{at(3).String(), at(9).String()}, Places: []auditrecord.Place{at(3), at(9)}},
 		},
-		Events: []Event{
+		Events: []auditrecord.Event{
 			{ID: "start", Text: text("no failure at all", "没有任何故障"), Planned: true},
 			{ID: "dies", Text: text("a broker crashes", "broker 崩溃"), Writes: result.Never, Reads: result.Never, Lost: true, Found: true, WritesAfter: result.Int(9)},
 			{ID: "freezes", Text: text("a broker freezes", "broker 卡死"), Writes: result.Int(30), Reads: result.Int(12), WritesAfter: result.Int(30), ReadsAfter: result.Int(12)},
 			{ID: "rack-1", Text: text("zone a loses power", "可用区 a 断电"), Writes: result.Never, WritesAfter: result.Never, Inherent: true},
 			{ID: "rolling", Text: text("rolling restart", "滚动重启"), WritesAfter: result.Int(6), Planned: true, Introduced: true},
 		},
-		Shorter: Advice{Change: name("request.timeout.ms=10000"), Why: text("cuts the write downtime from 30 s to 10 s", "写入中断从 30 秒缩短到 10 秒")},
-		Also: []Advice{{Change: name("KAFKA_MIN_INSYNC_REPLICAS=2"), At: at(7),
+		Shorter: auditrecord.Advice{Change: name("request.timeout.ms=10000"), Why: text("cuts the write downtime from 30 s to 10 s", "写入中断从 30 秒缩短到 10 秒")},
+		Also: []auditrecord.Advice{{Change: name("KAFKA_MIN_INSYNC_REPLICAS=2"), At: at(7),
 			Why: text("acks=all succeeds with a single replica", "acks=all 只需一个副本即可成功")}},
 		Design:  []result.Text{text("writes stop when two of three replicas are down", "三个副本中两个不可用时写入停止")},
 		Assumed: []result.Text{text("acks=all (--acks)", "acks=all（--acks）"), text("5 msg/s per topic (--rate)", "每个 topic 每秒 5 条消息（--rate）")},
 	}
-	good := &Cluster{Name: "my-cluster", Model: "rabbitmq", Version: "3.13", Size: text("3 nodes (RabbitMQ 3.13)", "3 个节点（RabbitMQ 3.13）"),
-		Findings: []Finding{},
-		Events: []Event{{ID: "dies", Text: text("a node crashes", "节点崩溃"), Writes: result.Int(6), WritesAfter: result.Int(6)},
+	good := &auditrecord.Cluster{Name: "my-cluster", Model: "rabbitmq", Version: "3.13", Size: text("3 nodes (RabbitMQ 3.13)", "3 个节点（RabbitMQ 3.13）"),
+		Findings: []auditrecord.Finding{},
+		Events: []auditrecord.Event{{ID: "dies", Text: text("a node crashes", "节点崩溃"), Writes: result.Int(6), WritesAfter: result.Int(6)},
 			{ID: "rolling", Text: text("rolling restart", "滚动重启"), Writes: result.Int(5), WritesAfter: result.Int(5), Planned: true}},
 		Assumed: []result.Text{text("5 msg/s per queue (--rate)", "每个队列每秒 5 条消息（--rate）")}}
-	return &Report{Schema: Schema, Version: "1.2.3", Clusters: []*Cluster{bad, good}}
+	r := reportOf(bad, good)
+	r.Version = "1.2.3"
+	return r
 }
 
 // rendered returns a report in a format, which may end in -v.
@@ -125,9 +130,10 @@ func TestSARIFHasWhatGitHubRequires(t *testing.T) {
 	rules := r.sarif("en").Runs[0].Tool.Driver.Rules
 	r.anchor, r.open = "values.yaml", fstest.MapFS{"a.conf": {Data: []byte("#\r\n名=1\r\n")}, "values.yaml": {Data: []byte("a: 1")}}.ReadFile
 	findings := r.Clusters[0].Findings
-	findings[0].Title, findings[0].Places, findings[1].Places = name("Another title"), nil, []Place{{"standard input", 40, 3}}
+	findings[0].Title, findings[0].Places = name("Another title"), nil
+	findings[1].Places = []auditrecord.Place{{File: "standard input", Line: 40, Column: 3}}
 	for i := range 2000 {
-		findings[0].Places = append(findings[0].Places, Place{"a.conf", 2 + i, 1})
+		findings[0].Places = append(findings[0].Places, auditrecord.Place{"a.conf", 2 + i, 1})
 	}
 	run := r.sarif("en").Runs[0]
 	require.Equal(t, rules, run.Tool.Driver.Rules, "rules do not vary between runs")
@@ -171,7 +177,7 @@ func TestUnplayedEventIsNoAllClear(t *testing.T) {
 	require.Contains(t, rendered(t, r, "table", "en"), "Nothing found")
 	require.Empty(t, r.Failures(&Gate{Loss: true}, "en"))
 
-	r.Clusters[0].Events[0].Unplayed = "the run was invalid"
+	r.Clusters[0].Events[0].Unplayed = i18n.Raw("the run was invalid")
 	for _, format := range Formats {
 		page := rendered(t, r, format, "en")
 		require.Contains(t, page, "the run was invalid", format)
@@ -191,7 +197,9 @@ func TestUnplayedEventIsNoAllClear(t *testing.T) {
 func TestUnreadConfigurationMakesACleanResultConditional(t *testing.T) {
 	r := cleanSample()
 	c := r.Clusters[0]
-	c.Conditional, c.Reading.Unread = true, []Item{{Name: name("./conf"), Text: name("the folder was not found"), At: Place{"compose.yaml", 8, 7}}}
+	c.Conditional = true
+	c.Reading.Unread = []auditrecord.Item{{Name: name("./conf"), Text: name("the folder was not found"),
+		At: auditrecord.Place{File: "compose.yaml", Line: 8, Column: 7}}}
 	for _, format := range Formats {
 		page := rendered(t, r, format, "en")
 		require.Contains(t, page, "conditional", format)
@@ -216,4 +224,8 @@ func TestSimulatedClientsAreNotNamed(t *testing.T) {
 	got := new(plan).withUsersNames(text)
 	require.Equal(t, "a consumer: several producers", got.En)
 	require.NotContains(t, got.Zh, "、")
+}
+
+func reportOf(clusters ...*auditrecord.Cluster) *Report {
+	return &Report{Report: auditrecord.Report{Schema: auditrecord.Schema, Clusters: clusters}}
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
@@ -27,7 +28,7 @@ type fixture struct {
 	weakenings map[string]rewrite
 }
 
-func (s fixture) audit(t *testing.T, fixes int, rewrites ...rewrite) *Cluster {
+func (s fixture) audit(t *testing.T, fixes int, rewrites ...rewrite) *auditrecord.Cluster {
 	files := slices.Clone(s.files)
 	for pair := range slices.Chunk(slices.Concat(rewrites...), 2) {
 		require.Contains(t, strings.Join(files, ""), pair[0])
@@ -149,7 +150,7 @@ func TestAChangeThatFailsAloneFailsBesideADefectAndItsRepair(t *testing.T) {
 
 				for weakening, change := range s.weakenings {
 					weak := s.audit(t, 0, change)
-					for how, pair := range map[string][2]*Cluster{
+					for how, pair := range map[string][2]*auditrecord.Cluster{
 						"alone": {sound, weak}, "beside the repair": {broken, weak}, "beside the defect": {broken, s.audit(t, 0, change, s.defects[defect])},
 					} {
 						if fails, text := compareAudits(t, pair[0], pair[1]); !fails {

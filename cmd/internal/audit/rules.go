@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
@@ -13,12 +14,12 @@ import (
 // checklist collects the fixes for well-known mistakes that no single failure shows.
 type checklist struct {
 	*plan
-	advice []Advice
+	advice []auditrecord.Advice
 }
 
 // recommendations checks a plan that has all fixes, so it repeats none of them.
-func (p *plan) recommendations() []Advice {
-	c := &checklist{plan: p, advice: []Advice{}}
+func (p *plan) recommendations() []auditrecord.Advice {
+	c := &checklist{plan: p, advice: []auditrecord.Advice{}}
 	switch p.Model {
 	case kafka:
 		c.checkKafka()
@@ -35,7 +36,7 @@ func (p *plan) recommendations() []Advice {
 func (c *checklist) recommend(set string, kind int, why i18n.Msg) {
 	_, edits := c.apply([]string{set}, kind)
 	for _, e := range edits {
-		c.advice = sliceutil.AppendNew(c.advice, Advice{Change: e.text, Why: why.Text(), At: e.current[0].At})
+		c.advice = sliceutil.AppendNew(c.advice, auditrecord.Advice{Change: e.text, Why: why.Text(), At: e.current[0].At})
 	}
 }
 
@@ -51,7 +52,7 @@ func (c *checklist) checkKafka() {
 		}
 	}
 	if least := c.number(minISR); least > 1 && c.usesELR() && c.count("controllers") > 0 && find(c.Controllers, minISR) == nil {
-		c.advice = append(c.advice, Advice{Change: verbatim(clusterMinISR(strconv.Itoa(least))), At: c.settings(models.Broker, minISR)[0].At,
+		c.advice = append(c.advice, auditrecord.Advice{Change: verbatim(clusterMinISR(strconv.Itoa(least))), At: c.settings(models.Broker, minISR)[0].At,
 			Why: i18n.T("with eligible leader replicas the cluster takes this value from the controllers and not from the brokers, and no file sets it for the controllers")})
 	}
 	if len(c.Reading.Servers) > 0 && c.number(defaultFactor) < full {

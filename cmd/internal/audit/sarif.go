@@ -11,6 +11,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
@@ -126,20 +127,20 @@ func (r *Report) sarif(t translator) *sarifLog {
 	return &sarifLog{Schema: "https://json.schemastore.org/sarif-2.1.0.json", Version: "2.1.0", Runs: []sarifRun{w.run}}
 }
 
-func (w *sarifWriter) addCluster(c *Cluster) {
+func (w *sarifWriter) addCluster(c *auditrecord.Cluster) {
 	t := w.translator
-	v := c.view(t)
+	v := viewOf(c, t)
 	notes := &w.run.Invocations[0].Configuration
 	*notes = append(*notes, sarifNotification{"note", sarifMessage{sarifEscapes.Replace(c.Name + "\n" + propertyLines(v.properties(t)))}})
 	for i := range c.Findings {
 		f, shown := &c.Findings[i], &v.Findings[i]
 		level := "error"
-		if shown.Severity == Medium {
+		if shown.Severity == auditrecord.Medium {
 			level = "warning"
 		}
 		w.add(c, f.ID, level, t.say("%s (%s)", shown.Title, shown.Label)+"\n"+shown.text(t), f.Affects.En+f.Title.En, f.Places...)
 	}
-	for _, item := range c.inconclusive() {
+	for _, item := range listInconclusive(c) {
 		w.add(c, "inconclusive", "error", t.in(item.Name)+t.say(": ")+t.say("could not be simulated: %s", item.Text), item.Name.En)
 	}
 	for _, item := range c.Reading.Unread {
@@ -152,7 +153,7 @@ func (w *sarifWriter) addCluster(c *Cluster) {
 	for _, item := range c.Reading.Warnings {
 		w.add(c, "warning", "note", t.say("%s: %s", item.Name, item.Text), item.Name.En+item.Text.En, item.At)
 	}
-	for _, a := range append([]Advice{c.Shorter}, c.Also...) {
+	for _, a := range append([]auditrecord.Advice{c.Shorter}, c.Also...) {
 		if !a.Change.IsZero() {
 			w.add(c, "recommendation", "note", t.say("Recommended: %s: %s", a.Change, a.Why), a.Change.En, a.At)
 		}
@@ -161,7 +162,7 @@ func (w *sarifWriter) addCluster(c *Cluster) {
 
 // add adds a result. The identity tells the results of a rule apart, however the lines of the files move. A result
 // without a place stands where the cluster is defined, because GitHub shows none that lacks a location.
-func (w *sarifWriter) add(c *Cluster, id, level, text, identity string, places ...Place) {
+func (w *sarifWriter) add(c *auditrecord.Cluster, id, level, text, identity string, places ...auditrecord.Place) {
 	res := sarifResult{RuleID: c.Model + "/" + id, Level: level, Message: sarifMessage{sarifEscapes.Replace(strings.TrimSpace(text))}}
 	sum := sha256.Sum256([]byte(c.Name + "\n" + res.RuleID + "\n" + identity))
 	res.RuleIndex, res.Fingerprints = w.ruleIndex(res.RuleID, ruleOf(id)), map[string]string{ownFingerprint: hex.EncodeToString(sum[:8])}
@@ -171,7 +172,7 @@ func (w *sarifWriter) add(c *Cluster, id, level, text, identity string, places .
 	}
 	locations := []sarifLocation{w.locate(first)}
 	for _, at := range places[:min(len(places), maxListed)] {
-		if at != (Place{}) {
+		if at != (auditrecord.Place{}) {
 			locations = sliceutil.AppendNew(locations, w.locate(at))
 		}
 	}
@@ -232,9 +233,9 @@ func (w *sarifWriter) linesOf(file string) []string {
 
 // locate returns the region from a place to the end of its line. It keeps a relative path relative, so that a code host
 // resolves it against the root of the repository.
-func (w *sarifWriter) locate(at Place) (l sarifLocation) {
+func (w *sarifWriter) locate(at auditrecord.Place) (l sarifLocation) {
 	if w.report.anchor != "" && w.linesOf(at.File) == nil {
-		at = Place{File: w.report.anchor}
+		at = auditrecord.Place{File: w.report.anchor}
 	}
 	uri := url.URL{Path: filepath.ToSlash(filepath.Clean(at.File))}
 	if filepath.IsAbs(at.File) {

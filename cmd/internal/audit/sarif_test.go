@@ -4,17 +4,19 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/auditrecord"
 )
 
 // GitHub shows one alert for each rule, file and primaryLocationLineHash. Without that key, it hashes the line.
 func TestSARIFResultsOnOneLineStaySeparate(t *testing.T) {
 	fingerprints := func(line int) (out []string) {
-		r, at := cleanSample(), Place{"compose.yaml", line, 1}
-		r.Clusters[0].Reading.Unread = []Item{
+		r, at := cleanSample(), auditrecord.Place{File: "compose.yaml", Line: line, Column: 1}
+		r.Clusters[0].Reading.Unread = []auditrecord.Item{
 			{Name: name("a"), Text: name("not found"), At: at},
 			{Name: name("b"), Text: name("not found"), At: at},
-			{Name: name("b"), Text: name("not valid"), At: Place{"compose.yaml", line, 9}},
-			{Name: name("alone"), Text: name("not found"), At: Place{"compose.yaml", line + 1, 1}},
+			{Name: name("b"), Text: name("not valid"), At: auditrecord.Place{File: "compose.yaml", Line: line, Column: 9}},
+			{Name: name("alone"), Text: name("not found"), At: auditrecord.Place{"compose.yaml", line + 1, 1}},
 		}
 		twin := *r.Clusters[0] // the clusters of a directory all list what was left out of it
 		twin.Name = "twin"

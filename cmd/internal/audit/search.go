@@ -28,7 +28,7 @@ type study struct {
 	before, after []outcome
 	open          []problem // to be searched for a fix
 	unsolved      []problem
-	shorter       Advice
+	shorter       auditrecord.Advice
 }
 
 // problem is an intolerable effect of a failure.
@@ -376,7 +376,7 @@ func (s *study) shorten(ctx context.Context) error {
 	if worst.symptom == writes {
 		format = "cuts the write downtime from %s to %s %s. Trade-off: %s"
 	}
-	s.shorter = Advice{
+	s.shorter = auditrecord.Advice{
 		Change: i18n.List(spelt(found.edits)), At: found.edits[0].current[0].At,
 		Why: i18n.Textf(format, duration(worst.size), duration(found.advice.Worst), s.latest().like(s.failures[worst.failure]).condition(), found.advice.TradeOff),
 	}

@@ -15,8 +15,8 @@ import (
 const trackedSeeds = 10
 
 // track returns an audit that has only the means of the main failures. It leaves out those that cannot be simulated.
-func (p *plan) track(ctx context.Context, pl *player) (*Cluster, error) {
-	out := &Cluster{Name: cmp.Or(p.Title, p.Name), Model: p.Model, Record: &auditrecord.Record{}}
+func (p *plan) track(ctx context.Context, pl *player) (*auditrecord.Cluster, error) {
+	out := &auditrecord.Cluster{Name: cmp.Or(p.Title, p.Name), Model: p.Model, Record: &auditrecord.Record{}}
 	for _, f := range p.failures() {
 		if !slices.Contains(auditrecord.MainFailures, f.id) {
 			continue

@@ -5,22 +5,23 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/result"
 )
 
-// verdict sums the audit up. It gives an all-clear only if every failure was simulated, all files were read,
+// wordVerdict sums the audit up. It gives an all-clear only if every failure was simulated, all files were read,
 // and they list the topics or queues.
-func (c *Cluster) verdict(t translator) (text, level string) {
-	verdict, severity := c.countFindings()
+func wordVerdict(c *auditrecord.Cluster, t translator) (text, level string) {
+	verdict, severity := countFindings(c)
 	if severity == "" {
-		verdict, severity = c.withoutFindings()
+		verdict, severity = wordWithoutFindings(c)
 	}
-	if n := c.countSeeds(); n > 1 {
+	if n := fewestSeeds(c); n > 1 {
 		verdict = sentences(verdict, i18n.Textf("Each failure ran with %d seeds.", n))
 	}
 	if !c.Unseen.IsZero() {
-		verdict, severity = sentences(verdict, c.Unseen), cmp.Or(severity, Medium)
+		verdict, severity = sentences(verdict, c.Unseen), cmp.Or(severity, auditrecord.Medium)
 	}
 	if n := len(namesOf(c.Ignored)); n > 0 {
 		verdict = sentences(verdict, i18n.Pluralf(n, "%d check was ignored.", "%d checks were ignored.", n))
@@ -29,10 +30,10 @@ func (c *Cluster) verdict(t translator) (text, level string) {
 }
 
 // countFindings counts the findings by severity. The highest one is "" if the cluster has none.
-func (c *Cluster) countFindings() (text result.Text, highest Severity) {
-	n, bySeverity := len(c.Findings), map[Severity]int{}
+func countFindings(c *auditrecord.Cluster) (text result.Text, highest auditrecord.Severity) {
+	n, bySeverity := len(c.Findings), map[auditrecord.Severity]int{}
 	for i := range c.Findings {
-		bySeverity[c.Findings[i].severity()]++
+		bySeverity[severityOf(&c.Findings[i])]++
 	}
 	var counts []result.Text
 	for _, severity := range severities {
@@ -43,8 +44,8 @@ func (c *Cluster) countFindings() (text result.Text, highest Severity) {
 	return i18n.Pluralf(n, "%d finding: %s.", "%d findings: %s.", n, i18n.Join(counts, ", ")), highest
 }
 
-// countSeeds returns the fewest seeds with which a failure that can be a finding was simulated.
-func (c *Cluster) countSeeds() (fewest int) {
+// fewestSeeds returns the fewest seeds with which a failure that can be a finding was simulated.
+func fewestSeeds(c *auditrecord.Cluster) (fewest int) {
 	for i := range c.Events {
 		if e := &c.Events[i]; e.ID != healthyID && !e.Inherent {
 			fewest = min(cmp.Or(fewest, e.Seeds), e.Seeds)
@@ -53,18 +54,19 @@ func (c *Cluster) countSeeds() (fewest int) {
 	return fewest
 }
 
-// withoutFindings returns the verdict on a cluster that has no finding, and how much doubt remains.
-func (c *Cluster) withoutFindings() (result.Text, Severity) {
-	switch unread := namesOf(c.Reading.omitted(false)); {
-	case len(c.inconclusive()) > 0:
-		return i18n.T("No verdict: some failures could not be simulated."), High
-	case slices.ContainsFunc(c.Reading.Unread, func(item Item) bool { return item.OverLimit }):
-		return i18n.T("No verdict: a part of the configuration exceeds a limit of mqsim and was left out."), High
+// wordWithoutFindings returns the verdict on a cluster that has no finding, and how much doubt remains.
+func wordWithoutFindings(c *auditrecord.Cluster) (result.Text, auditrecord.Severity) {
+	switch unread := namesOf(listOmitted(&c.Reading, false)); {
+	case len(listInconclusive(c)) > 0:
+		return i18n.T("No verdict: some failures could not be simulated."), auditrecord.High
+	case slices.ContainsFunc(c.Reading.Unread, func(item auditrecord.Item) bool { return item.OverLimit }):
+		return i18n.T("No verdict: a part of the configuration exceeds a limit of mqsim and was left out."), auditrecord.High
 	case len(unread) > 0:
 		return i18n.Pluralf(len(unread), "Nothing found in what was read. This result is conditional: %s was not read and can change it.",
-			"Nothing found in what was read. This result is conditional: %s were not read and can change it.", abridged(unread)), Medium
+			"Nothing found in what was read. This result is conditional: %s were not read and can change it.", abridged(unread)), auditrecord.Medium
 	case len(c.Reading.Unread) > 0:
-		return i18n.T("Nothing found in what was simulated. This result is conditional: the real cluster can differ in what is listed as uncertain."), Medium
+		return i18n.T("Nothing found in what was simulated. This result is conditional: the real cluster can differ in what is listed as uncertain."),
+			auditrecord.Medium
 	}
 	text := i18n.T("Nothing found: no simulated failure loses an acknowledged message or causes an outage of more than a minute.")
 	var expected []result.Text

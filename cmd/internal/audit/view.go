@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/advice/migration"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/result"
@@ -50,7 +50,7 @@ type grid struct {
 
 type findingView struct {
 	Number       int
-	Severity     Severity
+	Severity     auditrecord.Severity
 	Label, Title string // Label is the severity in the view's language
 	Fields       []field
 }
@@ -79,13 +79,13 @@ func (t translator) all(texts []result.Text) (out []string) {
 	return out
 }
 
-func (t translator) list(label i18n.Msg, items []Item) []section {
+func (t translator) list(label i18n.Msg, items []auditrecord.Item) []section {
 	if len(items) == 0 {
 		return nil
 	}
 	s := section{Label: t.say(label)}
 	for _, item := range items {
-		r := row{t.in(item.Name), t.in(item.Text), item.At.short()}
+		r := row{t.in(item.Name), t.in(item.Text), item.At.Short()}
 		if item.At.Line == 1 && strings.HasPrefix(r.Name, item.At.File) { // the item is the file itself
 			r.At = ""
 		}
@@ -118,20 +118,12 @@ func (t translator) line(r row) string {
 	return t.say("%s (%s)", text, r.At)
 }
 
-// short returns file:line, or "" for the zero Place.
-func (p Place) short() string {
-	if p == (Place{}) {
-		return ""
-	}
-	return p.File + ":" + strconv.Itoa(p.Line)
-}
-
 const (
 	findingsTitle     i18n.Msg = "Findings"
 	inconclusiveTitle i18n.Msg = "Inconclusive: these failures could not be simulated"
 )
 
-var severityNames = map[Severity]i18n.Msg{Critical: "critical", High: "high", Medium: "medium"}
+var severityNames = map[auditrecord.Severity]i18n.Msg{auditrecord.Critical: "critical", auditrecord.High: "high", auditrecord.Medium: "medium"}
 
 var originNames = map[importer.Origin]i18n.Msg{
 	importer.FromFile: "scenario", importer.FromFlag: "command line", importer.FromImage: "image default",
@@ -139,27 +131,27 @@ var originNames = map[importer.Origin]i18n.Msg{
 	importer.FromBroker: "built-in default", importer.Assumed: "assumed",
 }
 
-func (c *Cluster) view(t translator) *view {
-	v := &view{Name: c.Name, Size: t.in(c.Size), ReadingTitle: t.say("What was understood"), Failures: c.failureGrid(t)}
-	v.Verdict, v.Level = c.verdict(t)
+func viewOf(c *auditrecord.Cluster, t translator) *view {
+	v := &view{Name: c.Name, Size: t.in(c.Size), ReadingTitle: t.say("What was understood"), Failures: failureGridOf(c, t)}
+	v.Verdict, v.Level = wordVerdict(c, t)
 	topics := i18n.Msg("Topics")
 	if c.Model == rabbitmq {
 		topics = "Queues"
 	}
 	r := &c.Reading
 	settings := section{Label: t.say("Settings")}
-	for _, s := range c.decidingSettings() {
-		settings.Rows = append(settings.Rows, row{Name: s.assignment(t), At: s.origin(t)})
+	for _, s := range listDecidingSettings(c) {
+		settings.Rows = append(settings.Rows, row{Name: wordAssignment(s, t), At: wordOrigin(s, t)})
 	}
 	v.Reading = slices.Concat(t.list("Read", named(raw(r.Files))), t.list("Servers", r.Servers), t.list("Zones", r.Zones), t.list(topics, r.Topics),
-		[]section{settings}, t.list("Skipped", r.Skipped), t.list("Not read", r.omitted(false)), t.list("Uncertain", r.omitted(true)),
+		[]section{settings}, t.list("Skipped", r.Skipped), t.list("Not read", listOmitted(r, false)), t.list("Uncertain", listOmitted(r, true)),
 		t.list("Warnings about the files", r.Warnings), t.list("Ignored", c.Ignored))
 	v.Reading = slices.DeleteFunc(v.Reading, func(s section) bool { return len(s.Rows) == 0 })
 	for i := range c.Findings {
 		f := &c.Findings[i]
-		shown := f.view(i+1, t)
-		if !f.aspect.IsZero() && slices.ContainsFunc(c.Findings, func(o Finding) bool { return o.Title == f.Title && o.aspect != f.aspect }) {
-			shown.Title = t.say("%s (%s)", f.Title, f.aspect)
+		shown := findingViewOf(f, i+1, t)
+		if !f.Aspect.IsZero() && slices.ContainsFunc(c.Findings, func(o auditrecord.Finding) bool { return o.Title == f.Title && o.Aspect != f.Aspect }) {
+			shown.Title = t.say("%s (%s)", f.Title, f.Aspect)
 		}
 		if f.Introduced {
 			shown.Title = t.say("%s (only with the fixes above)", shown.Title)
@@ -169,7 +161,7 @@ func (c *Cluster) view(t translator) *view {
 		}
 		v.Findings = append(v.Findings, shown)
 	}
-	v.Notes = slices.Concat(t.list(inconclusiveTitle, c.inconclusive()),
+	v.Notes = slices.Concat(t.list(inconclusiveTitle, listInconclusive(c)),
 		t.list("To shorten outages", adviceItems(c.Shorter)), t.list("Also recommended", adviceItems(c.Also...)))
 	v.Essential = slices.Concat(t.sentence("Expected", c.Expected...), t.sentence("Assumed", c.Assumed...))
 	v.Notes = slices.Concat(v.Notes, t.list("Limits of the simulation", named(c.Caveats)), t.sentence("By design", c.Design...), v.Essential)
@@ -177,24 +169,24 @@ func (c *Cluster) view(t translator) *view {
 }
 
 // named returns an item for each name.
-func named(names []result.Text) (items []Item) {
+func named(names []result.Text) (items []auditrecord.Item) {
 	for _, name := range names {
-		items = append(items, Item{Name: name})
+		items = append(items, auditrecord.Item{Name: name})
 	}
 	return items
 }
 
-// omitted returns the items of Unread that are assumptions, or the others.
-func (r *Reading) omitted(assumed bool) []Item {
-	return slices.DeleteFunc(slices.Clone(r.Unread), func(item Item) bool { return item.Assumed != assumed })
+// listOmitted returns the items of Unread that are assumptions, or the others.
+func listOmitted(r *auditrecord.Reading, assumed bool) []auditrecord.Item {
+	return slices.DeleteFunc(slices.Clone(r.Unread), func(item auditrecord.Item) bool { return item.Assumed != assumed })
 }
 
-// decidingSettings returns the settings of the reading, and those that only findings name.
-func (c *Cluster) decidingSettings() []Setting {
+// listDecidingSettings returns the settings of the reading, and those that only findings name.
+func listDecidingSettings(c *auditrecord.Cluster) []auditrecord.Setting {
 	list := slices.Clone(c.Reading.Settings)
 	for i := range c.Findings {
 		for _, s := range c.Findings[i].Settings {
-			if s.Of.IsZero() && !slices.ContainsFunc(list, func(known Setting) bool { return known.Key == s.Key }) {
+			if s.Of.IsZero() && !slices.ContainsFunc(list, func(known auditrecord.Setting) bool { return known.Key == s.Key }) {
 				list = append(list, s)
 			}
 		}
@@ -202,21 +194,21 @@ func (c *Cluster) decidingSettings() []Setting {
 	return list
 }
 
-func (s Setting) origin(t translator) string {
-	if s.From == importer.FromFile && s.lineUnknown {
+func wordOrigin(s auditrecord.Setting, t translator) string {
+	if s.From == importer.FromFile && s.LineUnknown {
 		return t.say("computed in %s", s.At.File)
 	}
-	if s.From == importer.FromFile && s.At != (Place{}) {
-		return s.At.short()
+	if s.From == importer.FromFile && s.At != (auditrecord.Place{}) {
+		return s.At.Short()
 	}
-	if !s.source.IsZero() {
-		return t.in(s.source)
+	if !s.DefaultOf.IsZero() {
+		return t.in(s.DefaultOf)
 	}
 	return cmp.Or(t.say(originNames[s.From]), string(s.From))
 }
 
-// assignment returns the key with its value.
-func (s Setting) assignment(t translator) string {
+// wordAssignment returns the key with its value.
+func wordAssignment(s auditrecord.Setting, t translator) string {
 	text := s.Key + "=" + s.Value
 	if s.Value == "" {
 		text = t.say("%s is not set", s.Key)
@@ -227,41 +219,42 @@ func (s Setting) assignment(t translator) string {
 	return text
 }
 
-// line describes the setting in a finding: its value, its origin and the place to change it.
-func (s Setting) line(t translator) string {
-	switch text := s.assignment(t); {
-	case s.From == importer.FromFile || s.From == importer.FromFlag || s.At == Place{}:
-		return t.say("%s (%s)", text, s.origin(t))
+// wordSetting describes the setting in a finding: its value, its origin and the place to change it.
+func wordSetting(s auditrecord.Setting, t translator) string {
+	switch text := wordAssignment(s, t); {
+	case s.From == importer.FromFile || s.From == importer.FromFlag || s.At == auditrecord.Place{}:
+		return t.say("%s (%s)", text, wordOrigin(s, t))
 	case s.Value == "":
-		return t.say("%s (%s)", text, s.At.short())
+		return t.say("%s (%s)", text, s.At.Short())
 	case s.Under != "":
-		return t.say("%s (%s; not set under %s in %s)", text, s.origin(t), s.Under, s.At.File)
+		return t.say("%s (%s; not set under %s in %s)", text, wordOrigin(s, t), s.Under, s.At.File)
 	default:
-		return t.say("%s (%s; not set in %s)", text, s.origin(t), s.At.File)
+		return t.say("%s (%s; not set in %s)", text, wordOrigin(s, t), s.At.File)
 	}
 }
 
-func adviceItems(list ...Advice) (items []Item) {
+func adviceItems(list ...auditrecord.Advice) (items []auditrecord.Item) {
 	for _, a := range list {
 		if !a.Change.IsZero() {
-			items = append(items, Item{Name: a.Change, Text: a.Why})
+			items = append(items, auditrecord.Item{Name: a.Change, Text: a.Why})
 		}
 	}
 	return items
 }
 
-// inconclusive lists the failures that could not be simulated, one item for each reason. A healthy run that fails is a
+// listInconclusive lists the failures that could not be simulated, one item for each reason. A healthy run that fails is a
 // finding instead.
-func (c *Cluster) inconclusive() (items []Item) {
+func listInconclusive(c *auditrecord.Cluster) (items []auditrecord.Item) {
 	var names [][]result.Text
 	for i := range c.Events {
 		e := &c.Events[i]
-		if e.Unplayed == "" || (e.ID == healthyID && e.Found) {
+		if e.Unplayed.IsZero() || (e.ID == healthyID && e.Found) {
 			continue
 		}
-		k := slices.IndexFunc(items, func(item Item) bool { return item.Text == e.unplayed() })
+		k := slices.IndexFunc(items, func(item auditrecord.Item) bool { return item.Text == e.Unplayed })
 		if k < 0 {
-			k, items, names = len(items), append(items, Item{Text: e.unplayed()}), append(names, nil)
+			k = len(items)
+			items, names = append(items, auditrecord.Item{Text: e.Unplayed}), append(names, nil)
 		}
 		names[k] = append(names[k], e.Text)
 		items[k].Name = i18n.Join(names[k], "; ")
@@ -272,8 +265,8 @@ func (c *Cluster) inconclusive() (items []Item) {
 	return items
 }
 
-func (f *Finding) view(number int, t translator) findingView {
-	v := findingView{Number: number, Severity: f.severity(), Label: t.say(severityNames[f.severity()]), Title: t.in(f.Title)}
+func findingViewOf(f *auditrecord.Finding, number int, t translator) findingView {
+	v := findingView{Number: number, Severity: severityOf(f), Label: t.say(severityNames[severityOf(f)]), Title: t.in(f.Title)}
 	add := func(label i18n.Msg, x field, lines ...string) {
 		if len(lines) > 0 && lines[0] != "" {
 			x.Label, x.Lines = t.say(label), lines
@@ -282,7 +275,7 @@ func (f *Finding) view(number int, t translator) findingView {
 	}
 	var settings []string
 	for _, s := range f.Settings {
-		settings = sliceutil.AppendNew(settings, s.line(t))
+		settings = sliceutil.AppendNew(settings, wordSetting(s, t))
 	}
 	add("Affects", field{}, t.in(f.Affects))
 	add("Effect", field{}, t.all(f.Effects)...)

@@ -2,6 +2,7 @@ package audit
 
 import (
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/rocketmq/profile"
@@ -10,11 +11,11 @@ import (
 
 // missingSlave returns the finding that the healthy run shows a SYNC_MASTER without a slave. It is not certain if the
 // files leave the brokers open.
-func (p *plan) missingSlave(healthy outcome) []Finding {
+func (p *plan) missingSlave(healthy outcome) []auditrecord.Finding {
 	if p.Model != rocketmq || p.count("slaves") > 0 || !healthy.hasStatus(profile.SlaveNotAvailable) {
 		return nil
 	}
-	f := Finding{ID: "no-slave", Title: i18n.T("A SYNC_MASTER has no slave"), Healthy: true, Outage: result.Never,
+	f := auditrecord.Finding{ID: "no-slave", Title: i18n.T("A SYNC_MASTER has no slave"), Healthy: true, Outage: result.Never,
 		Effects:  []result.Text{i18n.T("even without a failure, its sends get SLAVE_NOT_AVAILABLE instead of SEND_OK; the messages are stored on the master alone")},
 		Settings: p.settings(models.Broker, "brokerRole"),
 		Change:   []result.Text{i18n.T("a slave with the brokerName of each master")},
@@ -23,7 +24,7 @@ func (p *plan) missingSlave(healthy outcome) []Finding {
 	if groups := find(p.Topology, "brokerGroups"); groups != nil && groups.From == importer.Assumed {
 		f.Healthy, f.Note = false, i18n.T("This does not apply if a slave is defined in a file that was not read.")
 	}
-	return []Finding{f}
+	return []auditrecord.Finding{f}
 }
 
 // hasStatus reports whether a send was acknowledged with a weak status.

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
@@ -116,8 +117,8 @@ func TestOneFlawAmongThousandsIsFound(t *testing.T) {
 				require.True(t, slices.ContainsFunc(p.kinds, func(k kind) bool { return k.name == f.name }), seed)
 			}
 			c := audited(t, only(p, f.failures()...), 0)
-			require.True(t, slices.ContainsFunc(c.Findings, func(found Finding) bool {
-				return strings.HasPrefix(found.Affects.En, f.name) && found.Severity != Medium
+			require.True(t, slices.ContainsFunc(c.Findings, func(found auditrecord.Finding) bool {
+				return strings.HasPrefix(found.Affects.En, f.name) && found.Severity != auditrecord.Medium
 			}), "%v", c.Findings)
 			require.True(t, fails(t, c, "outage=60s"))
 			require.True(t, !f.loses || fails(t, c, "loss"))
@@ -147,14 +148,14 @@ func TestShortPartitionIsNamed(t *testing.T) {
 func TestOffsetsTopicIsJudgedWithAcksAll(t *testing.T) {
 	p := read(t, importer.Options{Version: "3.6"}, "server.properties\n"+safeBroker, "producer.properties\nacks=1\n",
 		"topics.txt\n"+described("__consumer_offsets", "min.insync.replicas=3", "1,2,3"))
-	require.True(t, slices.ContainsFunc(audited(t, only(p, "dies"), 0).Findings, func(f Finding) bool {
+	require.True(t, slices.ContainsFunc(audited(t, only(p, "dies"), 0).Findings, func(f auditrecord.Finding) bool {
 		return f.Affects.En == "__consumer_offsets" && f.Outage.IsNever()
 	}))
 }
 
 func TestTransactionsThatNeedAllReplicas(t *testing.T) {
 	p := read(t, importer.Options{Nodes: 3}, "server.properties\n"+safeBroker+transactionsMinISR+"=3\n")
-	_, also := summary(&Cluster{Also: p.recommendations()})
+	_, also := summary(&auditrecord.Cluster{Also: p.recommendations()})
 	require.Equal(t, []string{transactionsMinISR + "=2"}, also)
 }
 
@@ -162,11 +163,11 @@ func TestWhatIsLeftOutFailsEveryGate(t *testing.T) {
 	topics := "topics.txt\n"
 	for i := range maxKinds + 1 { // none flushes more often than another in both respects
 		topics += described(fmt.Sprint("t", i), fmt.Sprintf("flush.messages=%d,flush.ms=%d", 100+i, 100-i), "1,2,3")
-		c := &Cluster{Reading: read(t, importer.Options{}, "server.properties\n"+safeBroker, topics).reading()}
+		c := &auditrecord.Cluster{Reading: read(t, importer.Options{}, "server.properties\n"+safeBroker, topics).reading()}
 		for _, gate := range []string{"loss", "outage=1h", "uncertain"} {
 			require.Equal(t, i == maxKinds, fails(t, c, gate), "%d topics, %s", i+1, gate)
 		}
-		verdict, _ := c.verdict("en")
+		verdict, _ := wordVerdict(c, "en")
 		require.Equal(t, i == maxKinds, strings.HasPrefix(verdict, "No verdict"))
 	}
 }
@@ -178,7 +179,7 @@ func TestGateOnWhatIsUncertain(t *testing.T) {
 		"load_definitions = /etc/definitions.json":    true, // not read
 	} {
 		p := read(t, importer.Options{Nodes: 3}, "rabbitmq.conf\nheartbeat = 10\n"+line)
-		c := &Cluster{Reading: p.reading(), Findings: p.presentFaults()}
+		c := &auditrecord.Cluster{Reading: p.reading(), Findings: p.presentFaults()}
 		require.False(t, fails(t, c, "loss,outage=60s"), line)
 		require.Equal(t, uncertain, fails(t, c, "uncertain"), line)
 	}
@@ -212,7 +213,7 @@ func TestSpareReplicasDecideTheGate(t *testing.T) {
 		p := read(t, version4, append(files, "topics.txt\n"+described("t", fmt.Sprint(minISR, "=", required), strings.Join(ids, ",")))...)
 		spare, about := len(ids)-most-required, fmt.Sprintf("racks %s, replicas %v, %d required", racks, ids, required)
 		require.EqualValues(t, spare, p.weakestFirst(p.kinds)[0].margins[0], about)
-		stops := slices.ContainsFunc(audited(t, only(p, "rack-"), 0).Events, func(e Event) bool { return e.Writes.IsNever() })
+		stops := slices.ContainsFunc(audited(t, only(p, "rack-"), 0).Events, func(e auditrecord.Event) bool { return e.Writes.IsNever() })
 		require.Equal(t, spare < 0, stops, about)
 	}
 }

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"slices"
@@ -11,7 +10,7 @@ import (
 	"github.com/mqsim/mqsim/gate"
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/report"
+	"github.com/mqsim/mqsim/result"
 )
 
 // This file audits the clusters of compare --against. It outlines both sides first, and simulates only the clusters whose outlines differ.
@@ -21,7 +20,7 @@ type gatedCluster struct {
 	*importer.Cluster
 	source auditrecord.Source
 	// audit is what the gate gets: the outline, unless the cluster was simulated. It is nil if the revision's cluster has errors.
-	audit *audit.Cluster
+	audit *auditrecord.Cluster
 	pair  *gatedCluster // the counterpart on the other side, if that is known
 	// isEqual says that its simulations would be those of its counterpart.
 	isEqual bool
@@ -29,7 +28,7 @@ type gatedCluster struct {
 
 // gatedAudits are the audits of both sides as the gate reads them, and the report on the work tree's clusters that were simulated.
 type gatedAudits struct {
-	base, now *gate.Audit
+	base, now *auditrecord.Report
 	report    *audit.Report
 	clusters  []*gatedCluster // of the work tree
 }
@@ -67,11 +66,12 @@ func (a *app) auditSides(ctx context.Context, base, now *side, opt audit.Options
 				c.audit, c.source.IsUnfixed = a.auditBase(ctx, base, c.Cluster, extent, o), extent == auditrecord.Unfixed
 			}
 		}
-		if audits, err = convertSides(base, before, after, current, o.against); err != nil || !audits.needFixes() {
+		audits = collectSides(base, before, after, current, o.against)
+		if !audits.needFixes() {
 			break
 		}
 	}
-	return audits, cmp.Or(ctx.Err(), now.tree.Err, err)
+	return audits, cmp.Or(ctx.Err(), now.tree.Err)
 }
 
 // needFixes reports whether the gate cannot judge without the fixes of the revision.
@@ -79,9 +79,9 @@ func (g *gatedAudits) needFixes() bool {
 	return slices.ContainsFunc(gate.CompareAudits(g.base, g.now).NotJudged, func(n gate.NotJudged) bool { return n.Reason == auditrecord.NeedsFixes })
 }
 
-// convertSides returns both sides for the gate. A cluster that could not be read or audited at the revision is neither new nor comparable,
+// collectSides returns both sides for the gate. A cluster that could not be read or audited at the revision is neither new nor comparable,
 // so the gate gets it as not audited.
-func convertSides(base *side, before, after []*gatedCluster, current *audit.Report, against string) (*gatedAudits, error) {
+func collectSides(base *side, before, after []*gatedCluster, current *audit.Report, against string) *gatedAudits {
 	earlier := *current
 	after = slices.DeleteFunc(slices.Clone(after), func(c *gatedCluster) bool {
 		isRefused := func(file string) bool { return file == c.At.File || slices.Contains(c.Reading.Files, file) }
@@ -92,9 +92,9 @@ func convertSides(base *side, before, after []*gatedCluster, current *audit.Repo
 		return lacksBase
 	})
 
-	was, baseErr := convertAudit(earlier, before)
-	is, err := convertAudit(*current, after)
-	return &gatedAudits{was, is, current, after}, cmp.Or(baseErr, err)
+	was, is := earlier.Report, current.Report
+	was.Clusters, is.Clusters = listAudits(before), listAudits(after)
+	return &gatedAudits{base: &was, now: &is, report: current, clusters: after}
 }
 
 // auditWorkTree simulates the clusters that have changed, or all. The gate keeps the outline of an equal one, so that no report changes its verdict.
@@ -118,7 +118,7 @@ func (a *app) auditWorkTree(ctx context.Context, after []*gatedCluster, opt audi
 }
 
 // auditBase audits a cluster of the revision. If that fails, it notes the file as refused, and returns nil.
-func (a *app) auditBase(ctx context.Context, base *side, c *importer.Cluster, extent auditrecord.Extent, o *compareOptions) *audit.Cluster {
+func (a *app) auditBase(ctx context.Context, base *side, c *importer.Cluster, extent auditrecord.Extent, o *compareOptions) *auditrecord.Cluster {
 	p := a.startProgress(o.quiet || extent == auditrecord.Outline)
 	defer p.end()
 
@@ -132,23 +132,16 @@ func (a *app) auditBase(ctx context.Context, base *side, c *importer.Cluster, ex
 	return r.Clusters[0]
 }
 
-// convertAudit returns a report with other clusters. It goes through JSON, the only form in which the gate knows an audit.
-func convertAudit(r audit.Report, clusters []*gatedCluster) (*gate.Audit, error) {
-	r.Clusters = nil
+// listAudits returns the audits of those clusters that have one, each with its source.
+func listAudits(clusters []*gatedCluster) (list []*auditrecord.Cluster) {
 	for _, c := range clusters {
-		if c.audit != nil { // reports do not get the source, because a digest can betray a password
-			cluster, record := *c.audit, *c.audit.Record
-			cluster.Record, record.Source = &record, &c.source
-			r.Clusters = append(r.Clusters, &cluster)
+		if c.audit == nil {
+			continue
 		}
+		located := *c.audit
+		located.Source = c.source
+		result.MakePlain(&located.Source) // names come from files
+		list = append(list, &located)
 	}
-	if len(r.Clusters)+len(r.Errors) == 0 {
-		return &gate.Audit{}, nil
-	}
-
-	var b bytes.Buffer
-	if err := r.Write(&b, "json", report.Options{}); err != nil {
-		return nil, err
-	}
-	return gate.ReadAudit("audit", b.Bytes())
+	return list
 }

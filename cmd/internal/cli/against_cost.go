@@ -143,7 +143,7 @@ func (m *rateMeter) findCost(ctx context.Context, c *gatedCluster, was, is stead
 
 // safety is how a system fares in the audit's failures, and in those of its own scenario.
 type safety struct {
-	audit  *gate.Audit
+	audit  *auditrecord.Report
 	advice int // the number of well-known mistakes
 	runs   *result.File
 }
@@ -170,9 +170,9 @@ func (m *rateMeter) examine(ctx context.Context, original *importer.Cluster, s s
 		return nil, err
 	}
 
-	out := &safety{advice: len(r.Clusters[0].Also), runs: &result.File{}}
-	if out.audit, err = convertAudit(*r, []*gatedCluster{{audit: r.Clusters[0]}}); err != nil || original.Scenario == "" {
-		return out, err
+	out := &safety{audit: &r.Report, advice: len(r.Clusters[0].Also), runs: &result.File{}}
+	if original.Scenario == "" {
+		return out, nil
 	}
 
 	list, problems := listDefaultRuns(s.scenario)

@@ -11,7 +11,7 @@ func pairClusters(base, now *side, before, after []*gatedCluster) {
 		c.source.File, _ = now.tree.Locate(c.At.File) // one that git ignores has no earlier name
 	}
 
-	for i, k := range auditrecord.Pair(identifyClusters(before), identifyClusters(after)) {
+	for i, k := range auditrecord.Pair(listAudits(before), listAudits(after)) {
 		if k < 0 {
 			before[i].source.Changed = findUnreadable(now, before[i].Cluster)
 			continue
@@ -22,18 +22,4 @@ func pairClusters(base, now *side, before, after []*gatedCluster) {
 		is.isEqual = was.audit.Record.Digest == is.audit.Record.Digest
 		was.isEqual, is.source.Changed = is.isEqual, findUnreadChanges(base, now, was.Cluster, is.Cluster)
 	}
-}
-
-func identifyClusters(clusters []*gatedCluster) (list []auditrecord.Identity) {
-	for _, c := range clusters {
-		id := auditrecord.Identity{Model: c.Model, Name: c.audit.Name, Files: c.Reading.Files, Record: c.audit.Record, Source: c.source}
-		for _, h := range c.audit.Hosts {
-			id.Hosts = append(id.Hosts, h.Name)
-		}
-		for _, f := range c.audit.Findings {
-			id.Findings = append(id.Findings, f.ID)
-		}
-		list = append(list, id)
-	}
-	return list
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/audit"
 	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -139,7 +140,7 @@ func (a *app) audit(ctx context.Context, args []string, o *auditOptions) error {
 	if err != nil {
 		return err
 	}
-	sinks, err := o.sinks(files, audit.Schema)
+	sinks, err := o.sinks(files, auditrecord.Schema)
 	if err != nil {
 		return err
 	}

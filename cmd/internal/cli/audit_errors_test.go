@@ -13,6 +13,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/audit"
 	"github.com/mqsim/mqsim/cmd/internal/exit"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
@@ -54,7 +55,7 @@ func TestBugInOneDeploymentLeavesTheOthersAudited(t *testing.T) {
 	err = a.auditDeployments(&faultyContext{Context: t.Context()}, found, audit.Options{Gate: &audit.Gate{Loss: true}}, []sink{{format: "json"}}, o)
 	require.Equal(t, codeInvalid, exit.Code(err))
 	require.ErrorContains(t, err, "a planted bug")
-	var r audit.Report
+	var r auditrecord.Report
 	require.NoError(t, json.Unmarshal(out.Bytes(), &r))
 	require.Len(t, r.Clusters, 1)
 	require.Contains(t, r.Clusters[0].Name, "working")

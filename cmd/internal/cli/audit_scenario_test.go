@@ -8,6 +8,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/audit"
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/scenarios"
@@ -32,6 +33,6 @@ func TestTheZonesOfAScenarioFailInItsAudit(t *testing.T) {
 		c := loadCluster(t, "{rate: 1}", `kafka: {version: "4.1", topic: {min.insync.replicas: 2}, zones: [`+zones+"]}")
 		r, err := audit.Run(t.Context(), []*importer.Cluster{c}, audit.Options{Brief: true})
 		require.NoError(t, err)
-		require.Equal(t, losesMajority, slices.ContainsFunc(r.Clusters[0].Events, func(e audit.Event) bool { return e.Writes.IsNever() && !e.LossOnly }), zones)
+		require.Equal(t, losesMajority, slices.ContainsFunc(r.Clusters[0].Events, func(e auditrecord.Event) bool { return e.Writes.IsNever() && !e.LossOnly }), zones)
 	}
 }

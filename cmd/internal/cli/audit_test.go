@@ -11,7 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/txtar"
 
-	"github.com/mqsim/mqsim/cmd/internal/audit"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
@@ -40,7 +40,7 @@ func TestRecipesForRunningClusters(t *testing.T) {
 			command := regexp.MustCompile(`(?is)\n# ` + c.broker + `\n.*?\nmqsim ([^\n]*)`).FindSubmatch(manual)[1]
 			code, out := runWithFiles(strings.Fields(string(command) + " -f json --fail-on none")...)
 			require.Zero(t, code, out)
-			var r audit.Report
+			var r auditrecord.Report
 			require.NoError(t, json.Unmarshal([]byte(out), &r))
 			require.Len(t, r.Clusters, 1)
 			require.Empty(t, r.Clusters[0].Reading.Unread)

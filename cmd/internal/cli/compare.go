@@ -14,6 +14,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/capacity"
 	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/gate"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/outfile"
 	"github.com/mqsim/mqsim/internal/base/plain"
@@ -174,7 +175,7 @@ func (o *compareOptions) readAccepted(name string) (gate.Accepted, error) {
 // comparand is a file of compare: a result of run or capacity, or an audit.
 type comparand struct {
 	results *result.File
-	audit   *gate.Audit
+	audit   *auditrecord.Report
 	command string // that wrote it
 }
 

@@ -15,9 +15,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/mqsim/mqsim/cmd/internal/audit"
 	"github.com/mqsim/mqsim/cmd/internal/capacity"
 	"github.com/mqsim/mqsim/gate"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/outfile"
 	"github.com/mqsim/mqsim/report"
@@ -131,7 +131,7 @@ func (a *app) output(force bool, flag, file, format string, kind outfile.Kind) (
 }
 
 // schemas are those of the commands whose reports compare --against writes, in formats such as run-junit.
-var schemas = map[string]string{"run": result.Schema, "audit": audit.Schema, "capacity": capacity.Schema, "verdict": gate.Schema}
+var schemas = map[string]string{"run": result.Schema, "audit": auditrecord.Schema, "capacity": capacity.Schema, "verdict": gate.Schema}
 
 // kindOf is the kind of a file in one of a command's formats: JSON is told apart by its schema.
 func kindOf(format, schema string) outfile.Kind {

@@ -6,7 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/cmd/internal/audit"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 )
 
 // tenth is the folder of release c788c5f9, which is 0.7.0, relative to that of the first release. The numbers of its lessons, its
@@ -15,7 +15,7 @@ const tenth = "../c788c5f9/"
 
 // Only the stored record says which volume held the data.
 func TestStorageOfAnAuditIsCompared(t *testing.T) {
-	requireReadWhole(t, tenth+"storage-audit.json", new(audit.Report))
+	requireReadWhole(t, tenth+"storage-audit.json", new(auditrecord.Report))
 
 	file := filepath.Join(t.TempDir(), "audit.json")
 	out, code := mqsimIn(t, old+tenth+"renamed-volume", "audit compose.yml --rate 1 -q -f json -o "+file)

@@ -11,8 +11,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/cmd/internal/audit"
 	"github.com/mqsim/mqsim/gate"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 )
 
 // ninth is the folder of release d05e04e6, which is 0.6.0, relative to that of the first release. The numbers of its lessons, its
@@ -52,7 +52,7 @@ func TestObjectionsOfABaselineAreCompared(t *testing.T) {
 }
 
 func TestObjectionsOfAnAuditAreCompared(t *testing.T) {
-	requireReadWhole(t, ninth+"objections-audit.json", new(audit.Report))
+	requireReadWhole(t, ninth+"objections-audit.json", new(auditrecord.Report))
 
 	out, code := mqsim(t, "compare -f json "+ninth+"autoheal-audit.json "+ninth+"objections-audit.json")
 	require.Equal(t, 1, code, out)
@@ -65,7 +65,7 @@ func TestObjectionsOfAnAuditAreCompared(t *testing.T) {
 
 // Only the stored record says that an operator manages the queue which the new files lack.
 func TestDeclaredQueuesOfAnAuditAreCompared(t *testing.T) {
-	requireReadWhole(t, ninth+"declared-audit.json", new(audit.Report))
+	requireReadWhole(t, ninth+"declared-audit.json", new(auditrecord.Report))
 
 	file := filepath.Join(t.TempDir(), "audit.json")
 	out, code := mqsimIn(t, old+ninth+"against/after", "audit --fail-on none dev --rate 1 -q -f json -o "+file)

@@ -16,8 +16,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/cmd/internal/audit"
 	"github.com/mqsim/mqsim/cmd/internal/play"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/serve"
@@ -39,7 +39,7 @@ func TestAuditKeepsItsKeys(t *testing.T) {
 	testflag.Long(t)
 	files := append(storedSince(third, "audit.json"), second+"audit.json")
 	for _, file := range files {
-		requireReadWhole(t, file, new(audit.Report))
+		requireReadWhole(t, file, new(auditrecord.Report))
 	}
 	// A failure is ignored so that "also" has an entry.
 	requireKeysStay(t, "audit --fail-on none "+second+"server.properties --nodes 3 --acks 1 -q -f json --ignore followers-behind", files...)

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -59,7 +60,7 @@ func (it *Item) Where(def Place) Place {
 }
 
 // Origin says where a value comes from.
-type Origin string
+type Origin = auditrecord.Origin
 
 // The origins of a value.
 const (
