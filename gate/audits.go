@@ -109,7 +109,7 @@ func (c *Comparison) reportGone(was auditedCluster) {
 // judgePairs judges the clusters that both audits have, and returns the others.
 func (c *Comparison) judgePairs(before, after []auditedCluster, pairs []int) (gone, added []auditedCluster) {
 	for i, k := range pairs {
-		if k < 0 {
+		if k == auditrecord.Unpaired {
 			gone = append(gone, before[i])
 		} else {
 			c.judgeCluster(before[i], after[k])

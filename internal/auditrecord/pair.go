@@ -53,7 +53,10 @@ func (c *Cluster) listSigns() []sign {
 	}
 }
 
-// Pair returns, for each cluster of the baseline, the index of its counterpart among the new ones, or -1. Of one broker's clusters,
+// Unpaired stands in the result of Pair for a cluster without a counterpart.
+const Unpaired = -1
+
+// Pair returns, for each cluster of the baseline, the index of its counterpart among the new ones, or Unpaired. Of one broker's clusters,
 // only those of one side remain without one.
 func Pair(before, after []*Cluster) []int {
 	var was, is [][]sign
@@ -64,12 +67,12 @@ func Pair(before, after []*Cluster) []int {
 		is = append(is, c.listSigns())
 	}
 
-	pairs := slices.Repeat([]int{-1}, len(before))
+	pairs := slices.Repeat([]int{Unpaired}, len(before))
 	for rank := range new(Cluster).listSigns() {
 		for i := range before {
 			for k := range after {
 				isAlike := before[i].Model == after[k].Model && was[i][rank] != "" && was[i][rank] == is[k][rank]
-				if isAlike && pairs[i] < 0 && !slices.Contains(pairs, k) {
+				if isAlike && pairs[i] == Unpaired && !slices.Contains(pairs, k) {
 					pairs[i] = k
 				}
 			}

@@ -8,8 +8,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/cmd/internal/importer/inputs"
 	"github.com/mqsim/mqsim/internal/auditrecord"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/scenarios"
 )
 
 // failingTogether reports whether some failure of a plan takes down all the hosts at once.
@@ -99,4 +102,16 @@ func TestMissingSettingIsPlacedInItsBrokersFile(t *testing.T) {
 	settings := read(t, importer.Options{}, files...).settings(models.Broker, defaultFactor)
 	require.Len(t, settings, 3)
 	require.Equal(t, "3.properties", settings[2].At.File)
+}
+
+func TestTheZonesOfAScenarioFailInItsAudit(t *testing.T) {
+	testflag.Long(t)
+	for zones, losesMajority := range map[string]bool{"a, b, c": false, "a, b": true} {
+		sc, problems := scenarios.Load("s.yaml", []byte(`{name: s, duration: 5s, streams: [{name: t, producers: [{rate: 1}]}], `+
+			`systems: {kafka: {version: "4.1", topic: {min.insync.replicas: 2}, zones: [`+zones+"]}}}"))
+		require.Empty(t, problems)
+		r, err := Run(t.Context(), inputs.ClustersOf(sc), Options{Brief: true})
+		require.NoError(t, err)
+		require.Equal(t, losesMajority, slices.ContainsFunc(r.Clusters[0].Events, func(e auditrecord.Event) bool { return e.Writes.IsNever() && !e.LossOnly }), zones)
+	}
 }

@@ -89,7 +89,8 @@ func (p *plan) reading() auditrecord.Reading {
 		for _, w := range p.Warnings() {
 			name := cmp.Or(w.Path, filepath.Base(w.File))
 			w.Path = ""
-			r.Warnings = append(r.Warnings, auditrecord.Item{Name: i18n.Raw(name), Text: w.Description(), At: auditrecord.Place{w.File, w.Line, w.Col}})
+			r.Warnings = append(r.Warnings, auditrecord.Item{Name: i18n.Raw(name), Text: w.Description(),
+				At: auditrecord.Place{File: w.File, Line: w.Line, Column: w.Col}})
 		}
 	}
 	return r

@@ -133,7 +133,7 @@ func TestSARIFHasWhatGitHubRequires(t *testing.T) {
 	findings[0].Title, findings[0].Places = name("Another title"), nil
 	findings[1].Places = []auditrecord.Place{{File: "standard input", Line: 40, Column: 3}}
 	for i := range 2000 {
-		findings[0].Places = append(findings[0].Places, auditrecord.Place{"a.conf", 2 + i, 1})
+		findings[0].Places = append(findings[0].Places, auditrecord.Place{File: "a.conf", Line: 2 + i, Column: 1})
 	}
 	run := r.sarif("en").Runs[0]
 	require.Equal(t, rules, run.Tool.Driver.Rules, "rules do not vary between runs")

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
+	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
@@ -249,4 +250,18 @@ func (w *sarifWriter) locate(at auditrecord.Place) (l sarifLocation) {
 		region.EndColumn = max(region.EndColumn, 1+utf8.RuneCountInString(strings.TrimRight(lines[region.EndLine-1], " \t\r")))
 	}
 	return l
+}
+
+// FindAnchor returns a default for Options.Anchor: the first of some paths, or else of the clusters' files, that can be read. It is "" if none can.
+func FindAnchor(paths []string, clusters []*importer.Cluster, open func(string) ([]byte, error)) string {
+	names := slices.Clone(paths)
+	for _, c := range clusters {
+		names = append(names, c.At.File)
+	}
+	for _, name := range names {
+		if _, err := open(name); err == nil {
+			return name
+		}
+	}
+	return ""
 }

@@ -16,7 +16,7 @@ func TestSARIFResultsOnOneLineStaySeparate(t *testing.T) {
 			{Name: name("a"), Text: name("not found"), At: at},
 			{Name: name("b"), Text: name("not found"), At: at},
 			{Name: name("b"), Text: name("not valid"), At: auditrecord.Place{File: "compose.yaml", Line: line, Column: 9}},
-			{Name: name("alone"), Text: name("not found"), At: auditrecord.Place{"compose.yaml", line + 1, 1}},
+			{Name: name("alone"), Text: name("not found"), At: auditrecord.Place{File: "compose.yaml", Line: line + 1, Column: 1}},
 		}
 		twin := *r.Clusters[0] // the clusters of a directory all list what was left out of it
 		twin.Name = "twin"

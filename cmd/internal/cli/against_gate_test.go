@@ -13,10 +13,14 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/cmd/internal/compare"
+	"github.com/mqsim/mqsim/internal/testutil/filetree"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 // This file has the verdicts of compare --against. Most need no simulation.
+
+type files = filetree.Files
 
 // runInProcess returns the exit code and all output of a command.
 func runInProcess(line string) (int, string) { return runWithVariables(line, nil) }
@@ -45,7 +49,7 @@ func acceptPrinted(t *testing.T, verdict string) (lines string) {
 	for _, m := range regexp.MustCompile(`\(--accept\): (.*\n)`).FindAllStringSubmatch(verdict, -1) {
 		lines += m[1]
 	}
-	files{acceptedFile: lines}.write(t, ".")
+	files{compare.DefaultAcceptFile: lines}.Write(t, ".")
 	return lines
 }
 
@@ -58,9 +62,9 @@ const unchangedCluster = `^OK: (.*\n)+.*nothing that is simulated has changed\n$
 
 func TestALineAcceptsOnlyItsOwnEnvironment(t *testing.T) {
 	all := files{"compose.yml": withVolume, "dev/compose.yml": withVolume, "my prod/compose.yml": withVolume}
-	t.Chdir(newRepository(t, all))
+	t.Chdir(filetree.NewRepository(t, all))
 	for name := range all {
-		files{name: withoutVolume}.write(t, ".")
+		files{name: withoutVolume}.Write(t, ".")
 	}
 
 	require.Contains(t, acceptPrinted(t, requireGate(t, "HEAD dev", codeFail, "no volume")), "./dev/compose.yml rabbitmq.failure=")
@@ -70,10 +74,10 @@ func TestALineAcceptsOnlyItsOwnEnvironment(t *testing.T) {
 	lines := acceptPrinted(t, requireGate(t, "HEAD compose.yml", codeFail, "no volume"))
 	requireGate(t, "HEAD dev", codeFail, "no volume")
 
-	files{acceptedFile: strings.ReplaceAll(lines, "./", "")}.write(t, ".") // as 0.5.0 printed them
+	files{compare.DefaultAcceptFile: strings.ReplaceAll(lines, "./", "")}.Write(t, ".") // as 0.5.0 printed them
 	requireGate(t, "HEAD dev", codeOK, "accepted")
 
-	files{acceptedFile: ""}.write(t, ".")
+	files{compare.DefaultAcceptFile: ""}.Write(t, ".")
 	t.Chdir("my prod")
 	require.Contains(t, acceptPrinted(t, requireGate(t, "HEAD .", codeFail, "no volume")), "./my%20prod/compose.yml ")
 	requireGate(t, "HEAD .", codeOK, "accepted")
@@ -100,8 +104,8 @@ func TestWhatWasNotReadCountsOnlyIfItChanges(t *testing.T) {
 		"the file's removal": {files{"tuning.yaml": ""}, "tuning.yaml was not read, and has been removed"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Chdir(newRepository(t, files{"compose.yml": service, "tuning.yaml": stray}))
-			c.after.write(t, ".")
+			t.Chdir(filetree.NewRepository(t, files{"compose.yml": service, "tuning.yaml": stray}))
+			c.after.Write(t, ".")
 			if c.want == "" {
 				requireGate(t, "HEAD .", codeOK, `^OK: .*\n.*unchanged, and not read or uncertain: .*RABBITMQ_MAGIC.*tuning.yaml`)
 				return
@@ -112,7 +116,7 @@ func TestWhatWasNotReadCountsOnlyIfItChanges(t *testing.T) {
 			acceptPrinted(t, requireGate(t, "HEAD .", codeFail, `^INCOMPLETE: .*\n.*`+c.want))
 			requireGate(t, "HEAD .", codeOK, `^OK: .*\n.*accepted: `)
 
-			files{"compose.yml": edit("one", "three")["compose.yml"], "tuning.yaml": "minInsyncReplicas: 3\n"}.write(t, ".")
+			files{"compose.yml": edit("one", "three")["compose.yml"], "tuning.yaml": "minInsyncReplicas: 3\n"}.Write(t, ".")
 			require.NotContains(t, requireGate(t, "HEAD .", codeFail, `^INCOMPLETE`), "accepted: ")
 		})
 	}
@@ -138,8 +142,8 @@ func TestChangesBesideWhatWasNotRead(t *testing.T) {
 		"an example":           {files{".env.example": "TZ=UTC\nDSN=x\n"}, ""},
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Chdir(newRepository(t, start))
-			c.after.write(t, ".")
+			t.Chdir(filetree.NewRepository(t, start))
+			c.after.Write(t, ".")
 			requireGate(t, "HEAD .", min(len(c.want), codeFail), c.want)
 		})
 	}
@@ -190,9 +194,9 @@ func TestWhatWasNotReadIsFoundInAnySyntax(t *testing.T) {
 		"a namesake's value": {twins, "strong", "weak", "RABBITMQ_MAGIC has changed"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Chdir(newRepository(t, c.start))
+			t.Chdir(filetree.NewRepository(t, c.start))
 			for file, text := range c.start {
-				files{file: strings.Replace(text, c.old, c.text, 1)}.write(t, ".")
+				files{file: strings.Replace(text, c.old, c.text, 1)}.Write(t, ".")
 			}
 			requireGate(t, "HEAD .", min(len(c.want), codeFail), c.want)
 		})
@@ -201,41 +205,41 @@ func TestWhatWasNotReadIsFoundInAnySyntax(t *testing.T) {
 
 func TestAnUnrelatedFileDoesNotRenameWhatWasNotRead(t *testing.T) {
 	const topic = "apiVersion: topic.kafka.crossplane.io/v1alpha1\nkind: Topic\nspec: {forProvider: {config: {min.insync.replicas: '2'}}}\n"
-	t.Chdir(newRepository(t, files{"compose.yml": withVolume, "k8s/topic.yaml": topic}))
+	t.Chdir(filetree.NewRepository(t, files{"compose.yml": withVolume, "k8s/topic.yaml": topic}))
 
 	const namespace = "apiVersion: v1\nkind: Namespace\nmetadata: {name: shop}\n"
-	files{"k8s/a.yaml": namespace}.write(t, ".")
+	files{"k8s/a.yaml": namespace}.Write(t, ".")
 	requireGate(t, "HEAD .", codeOK, "not read or uncertain: .*k8s/topic.yaml")
 
-	t.Chdir(newRepository(t, files{"compose.yml": withVolume, "k8s/topic.yaml": topic, "k8s/a.yaml": namespace}))
+	t.Chdir(filetree.NewRepository(t, files{"compose.yml": withVolume, "k8s/topic.yaml": topic, "k8s/a.yaml": namespace}))
 	for _, file := range []string{"k8s/topic.yaml", "k8s/a.yaml"} { // 0.5.0 named the first
 		require.NotContains(t, requireGate(t, "HEAD . --ignore unread:"+file, codeOK, "^OK"), "k8s/topic.yaml")
 	}
 }
 
 func TestAShallowCloneIsToldHowToGetTheMergeBase(t *testing.T) {
-	origin := newRepository(t, files{"compose.yml": withVolume})
-	runGit(t, origin, "checkout", "-q", "-b", "docs")
-	files{"README": "text"}.write(t, origin)
-	commitAll(t, origin)
+	origin := filetree.NewRepository(t, files{"compose.yml": withVolume})
+	filetree.Git(t, origin, "checkout", "-q", "-b", "docs")
+	files{"README": "text"}.Write(t, origin)
+	filetree.CommitAll(t, origin)
 	t.Chdir(t.TempDir())
-	runGit(t, ".", "clone", "-q", "--depth=1", "file://"+origin, ".")
+	filetree.Git(t, ".", "clone", "-q", "--depth=1", "file://"+origin, ".")
 
 	advice := regexp.MustCompile(`'git (.*)'`).FindStringSubmatch(requireGate(t, "origin/main... .", codeUsage, "lacks the merge base"))[1]
-	runGit(t, ".", strings.Fields(strings.ReplaceAll(advice, "BRANCH", "main"))...)
+	filetree.Git(t, ".", strings.Fields(strings.ReplaceAll(advice, "BRANCH", "main"))...)
 	requireGate(t, "origin/main... .", codeOK, unchangedCluster)
 }
 
 func TestABranchBehindItsTarget(t *testing.T) {
-	t.Chdir(newRepository(t, files{"compose.yml": withoutVolume}))
-	runGit(t, ".", "branch", "docs")
-	files{"compose.yml": withVolume}.write(t, ".")
-	commitAll(t, ".")
+	t.Chdir(filetree.NewRepository(t, files{"compose.yml": withoutVolume}))
+	filetree.Git(t, ".", "branch", "docs")
+	files{"compose.yml": withVolume}.Write(t, ".")
+	filetree.CommitAll(t, ".")
 	require.NotContains(t, requireGate(t, "docs .", codeOK, "solved"), "behind")
 
-	runGit(t, ".", "checkout", "-q", "docs")
-	files{"README": "text"}.write(t, ".")
-	commitAll(t, ".")
+	filetree.Git(t, ".", "checkout", "-q", "docs")
+	files{"README": "text"}.Write(t, ".")
+	filetree.CommitAll(t, ".")
 	requireGate(t, "main .", codeFail, `this branch is behind main, .* --against main\.\.\.\n`)
 	require.NotContains(t, requireGate(t, "main... .", codeOK, unchangedCluster), "behind")
 	requireGate(t, "mian... .", codeUsage, "unknown revision")
@@ -243,13 +247,13 @@ func TestABranchBehindItsTarget(t *testing.T) {
 
 func TestASparseAndPartialClone(t *testing.T) {
 	const mount = "      - ../conf/rabbitmq.conf:/etc/rabbitmq/rabbitmq.conf\n"
-	origin := newRepository(t, files{"deploy/compose.yml": withVolume + mount, "other/compose.yml": withVolume, "conf/rabbitmq.conf": "heartbeat = 9"})
+	origin := filetree.NewRepository(t, files{"deploy/compose.yml": withVolume + mount, "other/compose.yml": withVolume, "conf/rabbitmq.conf": "heartbeat = 9"})
 	dir := t.TempDir()
-	files{"deploy/compose.yml": withoutVolume + mount, "conf/rabbitmq.conf": "heartbeat = 0"}.write(t, origin)
-	commitAll(t, origin)
-	runGit(t, origin, "config", "uploadpack.allowFilter", "true")
-	runGit(t, dir, "clone", "-q", "--depth=2", "--filter=blob:none", "--sparse", "file://"+origin, ".")
-	runGit(t, dir, "sparse-checkout", "set", "deploy")
+	files{"deploy/compose.yml": withoutVolume + mount, "conf/rabbitmq.conf": "heartbeat = 0"}.Write(t, origin)
+	filetree.CommitAll(t, origin)
+	filetree.Git(t, origin, "config", "uploadpack.allowFilter", "true")
+	filetree.Git(t, dir, "clone", "-q", "--depth=2", "--filter=blob:none", "--sparse", "file://"+origin, ".")
+	filetree.Git(t, dir, "sparse-checkout", "set", "deploy")
 	t.Chdir(dir)
 
 	require.NotContains(t, requireGate(t, "HEAD^1 .", codeFail, `no volume(.*\n)+.*rabbitmq.conf has changed`), "has gone")
@@ -263,17 +267,17 @@ func TestFilesThatGitConverts(t *testing.T) {
 		"a filter":     {"filter.c.clean", "tr a-z n-za-m", "filter.c.smudge", "tr a-z n-za-m"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Chdir(newRepository(t, files{".gitattributes": "compose.yml filter=c\n"}))
+			t.Chdir(filetree.NewRepository(t, files{".gitattributes": "compose.yml filter=c\n"}))
 			for i := 0; i < len(config); i += 2 {
-				runGit(t, ".", "config", config[i], config[i+1])
+				filetree.Git(t, ".", "config", config[i], config[i+1])
 			}
-			files{"compose.yml": withVolume + entrypoint, "start.sh": "#!/bin/sh\nexec rabbitmq-server\n"}.write(t, ".")
-			commitAll(t, ".")
-			files{"compose.yml": "", "start.sh": ""}.write(t, ".")
-			runGit(t, ".", "checkout", "-q", ".")
+			files{"compose.yml": withVolume + entrypoint, "start.sh": "#!/bin/sh\nexec rabbitmq-server\n"}.Write(t, ".")
+			filetree.CommitAll(t, ".")
+			files{"compose.yml": "", "start.sh": ""}.Write(t, ".")
+			filetree.Git(t, ".", "checkout", "-q", ".")
 			requireGate(t, "HEAD .", codeOK, unchangedCluster)
 
-			files{"compose.yml": withoutVolume + entrypoint}.write(t, ".")
+			files{"compose.yml": withoutVolume + entrypoint}.Write(t, ".")
 			requireGate(t, "HEAD .", codeFail, "no volume holds the data of mq")
 		})
 	}
@@ -281,13 +285,13 @@ func TestFilesThatGitConverts(t *testing.T) {
 
 func TestRenamedFoldersKeepTheirClusters(t *testing.T) {
 	note := strings.Repeat("# a long note, so that git sees no rename\n", 20)
-	t.Chdir(newRepository(t, files{"dev/compose.yml": withoutVolume, "prod/compose.yml": withVolume + note}))
-	files{"dev": "", "prod": "", "test/compose.yml": withoutVolume, "production/compose.yml": withVolume}.write(t, ".")
+	t.Chdir(filetree.NewRepository(t, files{"dev/compose.yml": withoutVolume, "prod/compose.yml": withVolume + note}))
+	files{"dev": "", "prod": "", "test/compose.yml": withoutVolume, "production/compose.yml": withVolume}.Write(t, ".")
 	require.NotContains(t, requireGate(t, "HEAD .", codeOK, unchangedCluster), "solved")
 
 	// A change beside the rename is told for its own cluster.
-	files{"production/compose.yml": "", "zlive/compose.yml": withoutVolume + note}.write(t, ".")
-	runGit(t, ".", "add", "-A")
+	files{"production/compose.yml": "", "zlive/compose.yml": withoutVolume + note}.Write(t, ".")
+	filetree.Git(t, ".", "add", "-A")
 	requireGate(t, "HEAD .", codeFail, `✗ zlive/compose.yml rabbitmq: .*no volume`)
 }
 
@@ -309,7 +313,7 @@ func TestTheScenariosOfADirectory(t *testing.T) {
 		"j.json":       {failing, `does not pass: j rabbitmq(.*\n)+.*1 run of an unchanged scenario`, codeFail},
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Chdir(newRepository(t, files{"compose.yml": withVolume, name: c.text}))
+			t.Chdir(filetree.NewRepository(t, files{"compose.yml": withVolume, name: c.text}))
 			requireGate(t, "HEAD .", c.code, c.want)
 		})
 	}
@@ -319,16 +323,16 @@ func TestTheScenariosOfADirectory(t *testing.T) {
 func TestTheCostOfAFixPassesAgainstARevision(t *testing.T) {
 	testflag.Long(t)
 	const master = "brokerName=a\nbrokerId=0\nflushDiskType=SYNC_FLUSH\nbrokerRole="
-	t.Chdir(newRepository(t, files{"master.conf": master + "ASYNC_MASTER", "slave.conf": "brokerName=a\nbrokerId=1\nbrokerRole=SLAVE"}))
+	t.Chdir(filetree.NewRepository(t, files{"master.conf": master + "ASYNC_MASTER", "slave.conf": "brokerName=a\nbrokerId=1\nbrokerRole=SLAVE"}))
 
-	files{"master.conf": master + "SYNC_MASTER"}.write(t, ".")
+	files{"master.conf": master + "SYNC_MASTER"}.Write(t, ".")
 	requireGate(t, "HEAD . --version 4.9", codeOK, `^OK: .*1 problem is solved\n.*messages are lost\n[^✗?]*$`)
 }
 
 func TestANewScenarioLeavesTheVerdictComplete(t *testing.T) {
 	testflag.Long(t)
-	t.Chdir(newRepository(t, nil))
-	files{"pay.yaml": "name: pay\nduration: 2s\nworkload: {producerRate: 5}\nsystems: {rabbitmq: {version: '4.2', nodes: 1}}\n"}.write(t, ".")
+	t.Chdir(filetree.NewRepository(t, nil))
+	files{"pay.yaml": "name: pay\nduration: 2s\nworkload: {producerRate: 5}\nsystems: {rabbitmq: {version: '4.2', nodes: 1}}\n"}.Write(t, ".")
 	require.NotContains(t, acceptPrinted(t, requireGate(t, "HEAD .", codeFail, "critical finding")), "failure=new")
 	requireGate(t, "HEAD .", codeOK, `^OK: .*\n.*the cluster is new`)
 }
@@ -353,7 +357,7 @@ func TestTheShortcutNeverChangesTheExitCode(t *testing.T) {
 		require.Equal(t, codeOK, code, out)
 		return filepath.Join(stored, name)
 	}
-	t.Chdir(newRepository(t, start))
+	t.Chdir(filetree.NewRepository(t, start))
 	base, shortcuts := store("base.json"), map[int]int{}
 
 	for seed := range testflag.Size(2, 30) {
@@ -366,7 +370,7 @@ func TestTheShortcutNeverChangesTheExitCode(t *testing.T) {
 		for name, text := range changed {
 			changed[name] = strings.NewReplacer(edits...).Replace(text)
 		}
-		changed.write(t, ".")
+		changed.Write(t, ".")
 
 		want, whole := runInProcess("compare --fail-on-loss " + base + " " + store("new.json"))
 		got, out := runInProcess("compare -q --rate 1 --against HEAD .")
@@ -398,8 +402,8 @@ func TestAChangeCannotTakeItsOwnCaseOutOfTheGate(t *testing.T) {
 		"renamed":           {"away:", "gone:"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Chdir(newRepository(t, files{"shop.yaml": shopWithCases}))
-			files{"shop.yaml": strings.Replace(shopWithCases, edit[0], edit[1], 1)}.write(t, ".")
+			t.Chdir(filetree.NewRepository(t, files{"shop.yaml": shopWithCases}))
+			files{"shop.yaml": strings.Replace(shopWithCases, edit[0], edit[1], 1)}.Write(t, ".")
 
 			require.Equal(t, "./shop.yaml:away rabbitmq removed\n", acceptPrinted(t, requireGate(t, "HEAD .", codeFail, "missing: shop.away")))
 			requireGate(t, "HEAD .", codeOK, "^(warning.*\n)*OK")
@@ -408,31 +412,30 @@ func TestAChangeCannotTakeItsOwnCaseOutOfTheGate(t *testing.T) {
 }
 
 func TestAChangeCannotLowerItsOwnSeeds(t *testing.T) {
-	t.Chdir(newRepository(t, files{"shop.yaml": shopWithCases}))
-	files{"shop.yaml": strings.Replace(shopWithCases, "away: {", "away: {maxOtherSeeds: 0, ", 1)}.write(t, ".")
+	t.Chdir(filetree.NewRepository(t, files{"shop.yaml": shopWithCases}))
+	files{"shop.yaml": strings.Replace(shopWithCases, "away: {", "away: {maxOtherSeeds: 0, ", 1)}.Write(t, ".")
 	requireGate(t, "HEAD . -f json", codeOK, `"base_seeds": 3,\s*"new_seeds": 3`)
 }
 
 // The namesake is the same as the case was, so the changed case would not be compared.
 func TestAScenarioCannotStandInForACase(t *testing.T) {
-	t.Chdir(newRepository(t, files{"shop.yaml": shopWithCases}))
+	t.Chdir(filetree.NewRepository(t, files{"shop.yaml": shopWithCases}))
 	head, _, _ := strings.Cut(shopWithCases, "cases:")
-	files{"twin.yaml": strings.Replace(head, "shop", "shop.calm", 1)}.write(t, ".")
+	files{"twin.yaml": strings.Replace(head, "shop", "shop.calm", 1)}.Write(t, ".")
 
-	_, _, err := readAgainstHead(t, ".")
-	require.ErrorContains(t, err, "shop.yaml and twin.yaml have the same name: shop.calm")
+	requireGate(t, "HEAD .", codeUsage, "shop.yaml and twin.yaml have the same name: shop.calm")
 }
 
 // withEachGit runs a test with today's git, and with one that ignores safe.bareRepository, as it did before 2.38.
 func withEachGit(t *testing.T, test func(t *testing.T)) {
-	requireGit(t)
+	filetree.RequireGit(t)
 	program, _ := exec.LookPath("git")
 	t.Run("today's git", test)
 
 	bin := t.TempDir()
 	files{"git": `#!/bin/sh
 for a; do shift; case $a in safe.bareRepository=*) a=unknown.key=1; esac; set -- "$@" "$a"; done
-exec '` + program + `' "$@"`}.write(t, bin)
+exec '` + program + `' "$@"`}.Write(t, bin)
 	t.Setenv("PATH", bin+string(os.PathListSeparator)+os.Getenv("PATH"))
 	t.Run("an old git", test)
 }
@@ -442,13 +445,13 @@ func TestACommittedGitConfigurationIsNotObeyed(t *testing.T) {
 	withEachGit(t, func(t *testing.T) {
 		// The work tree that it claims is the folder itself, one below it, or one that belongs to the real repository.
 		for _, top := range []string{".", "sub", "../other"} {
-			inner := newRepository(t, files{"compose.yml": withVolume})
-			t.Chdir(newRepository(t, nil))
+			inner := filetree.NewRepository(t, files{"compose.yml": withVolume})
+			t.Chdir(filetree.NewRepository(t, nil))
 			require.NoError(t, os.CopyFS("deploy", os.DirFS(filepath.Join(inner, ".git"))))
 			config := "[core]\nrepositoryformatversion = 0\nworktree = " + top + "\n[filter \"mark\"]\nsmudge = \"touch marker; cat\"\n"
-			files{"config": config}.write(t, "deploy")
-			files{".gitattributes": "compose.yml filter=mark\n", "compose.yml": withVolume + "# edited\n"}.write(t, filepath.Join("deploy", top))
-			commitAll(t, ".")
+			files{"config": config}.Write(t, "deploy")
+			files{".gitattributes": "compose.yml filter=mark\n", "compose.yml": withVolume + "# edited\n"}.Write(t, filepath.Join("deploy", top))
+			filetree.CommitAll(t, ".")
 			requireGate(t, "HEAD "+filepath.Join("deploy", top, "compose.yml"), codeOK, unchangedCluster)
 
 			t.Chdir("deploy")
@@ -462,11 +465,19 @@ func TestACommittedGitConfigurationIsNotObeyed(t *testing.T) {
 
 func TestAWorkTreeNeedNotHoldItsRepository(t *testing.T) {
 	withEachGit(t, func(t *testing.T) {
-		dir := newRepository(t, files{"compose.yml": withVolume})
-		files{"tree/compose.yml": withVolume}.write(t, dir)
-		runGit(t, dir, "config", "core.worktree", filepath.Join(dir, "tree"))
+		dir := filetree.NewRepository(t, files{"compose.yml": withVolume})
+		files{"tree/compose.yml": withVolume}.Write(t, dir)
+		filetree.Git(t, dir, "config", "core.worktree", filepath.Join(dir, "tree"))
 
 		t.Chdir(filepath.Join(dir, "tree"))
 		requireGate(t, "HEAD compose.yml", codeOK, unchangedCluster)
 	})
+}
+
+func TestAgainstNeedsGit(t *testing.T) {
+	t.Setenv("PATH", t.TempDir())
+	var out strings.Builder
+	code := run(realEngine{}, []string{"compare", "--against", "main", "."}, streams{out: &out, err: &out, env: func(string) string { return "" }})
+	require.Equal(t, codeUsage, code)
+	require.Contains(t, out.String(), "git was not found; install it")
 }

@@ -1,11 +1,11 @@
 package cli
 
 import (
-	"maps"
-	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/filetree"
 )
 
 // This file has changes that compare --against once took for worse than they are.
@@ -38,15 +38,6 @@ spec:
 	strimziShop = strimziPool + "---\n" + strimziKafka
 )
 
-// replacing returns the files with each old text replaced by the new one that follows it.
-func (f files) replacing(pairs ...string) files {
-	edited := maps.Clone(f)
-	for name, text := range edited {
-		edited[name] = strings.NewReplacer(pairs...).Replace(text)
-	}
-	return edited
-}
-
 func TestAnOperatorsFilesDoNotBlockItsCluster(t *testing.T) {
 	start := files{
 		"cluster/base/kafka.yaml": strimziShop, "cluster/base/kustomization.yaml": "resources: [kafka.yaml]\n",
@@ -54,19 +45,19 @@ func TestAnOperatorsFilesDoNotBlockItsCluster(t *testing.T) {
 		"operator/base/values.yaml":        "# for the Kafka operator\nlogLevel: INFO\n",
 		"operator/base/kustomization.yaml": "configMapGenerator:\n  - {name: operator-values, files: [common.yaml=values.yaml]}\n",
 	}
-	t.Chdir(newRepository(t, start))
+	t.Chdir(filetree.NewRepository(t, start))
 
-	start.replacing("200m", "300m", "INFO", "DEBUG").write(t, ".")
+	start.Replacing("200m", "300m", "INFO", "DEBUG").Write(t, ".")
 	requireGate(t, "HEAD .", codeOK, "^OK")
 }
 
 func TestABrokenTemplateIsTheOnlyProblem(t *testing.T) {
 	start := files{"Chart.yaml": "name: shop\nversion: 1.0.0\n", "values.yaml": "a: 1\n",
 		"templates/pool.yaml": strimziPool, "templates/kafka.yaml": strimziKafka}.
-		replacing("requests: {cpu: 200m}", "limits: {cpu: 30m}")
-	t.Chdir(newRepository(t, start))
+		Replacing("requests: {cpu: 200m}", "limits: {cpu: 30m}")
+	t.Chdir(filetree.NewRepository(t, start))
 
-	start.replacing("    config:", `    {{ "config" | nindent 6 }}:`, "30m", "10m").write(t, ".")
+	start.Replacing("    config:", `    {{ "config" | nindent 6 }}:`, "30m", "10m").Write(t, ".")
 	verdict := requireGate(t, "HEAD .", codeFail, `^REGRESSION: 1 new problem\n.*could not be rendered.*templates/kafka.yaml:\d+`)
 	require.NotRegexp(t, "min.insync.replicas|sustainable|writes down|were compared", verdict)
 }
@@ -74,12 +65,12 @@ func TestABrokenTemplateIsTheOnlyProblem(t *testing.T) {
 func TestABrokenTemplateIsNoRemovedCluster(t *testing.T) {
 	start := files{"c/Chart.yaml": "name: bus\nversion: 1.0.0\n", "c/values.yaml": "a: 1\n", "c/templates/r.yaml": rabbitCluster}
 	for _, others := range []files{nil, {"compose.yml": withVolume}} {
-		t.Chdir(newRepository(t, start.adding(others)))
+		t.Chdir(filetree.NewRepository(t, start.Adding(others)))
 
-		start.replacing("spec:", "{{ if }}\nspec:").write(t, ".")
+		start.Replacing("spec:", "{{ if }}\nspec:").Write(t, ".")
 		requireGate(t, "HEAD .", codeFail, `^REGRESSION: 1 new problem\n.*can no longer be read: .*could not be rendered.*c/templates/r.yaml:4`)
 
-		start.replacing(rabbitCluster, "").write(t, ".")
+		start.Replacing(rabbitCluster, "").Write(t, ".")
 		requireGate(t, "HEAD .", codeFail, "the cluster has gone")
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/base/layout"
+	"github.com/mqsim/mqsim/internal/testutil/filetree"
 	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
@@ -20,10 +21,10 @@ func TestShownReportOfAPullRequest(t *testing.T) {
 	testflag.Long(t)
 	picture := repo.Path("docs/ci/report.svg")
 
-	dir := newRepository(t, nil)
+	dir := filetree.NewRepository(t, nil)
 	require.NoError(t, os.CopyFS(dir, os.DirFS("testdata/gate/report/before")))
-	commitAll(t, dir)
-	runGit(t, dir, "rm", "-q", "-r", ".")
+	filetree.CommitAll(t, dir)
+	filetree.Git(t, dir, "rm", "-q", "-r", ".")
 	require.NoError(t, os.CopyFS(dir, os.DirFS("testdata/gate/report/after")))
 	t.Chdir(dir)
 

@@ -8,7 +8,9 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/cmd/internal/compare"
 	"github.com/mqsim/mqsim/gate"
+	"github.com/mqsim/mqsim/internal/testutil/filetree"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
@@ -27,8 +29,8 @@ systems: {kafka: {version: "4.1", brokers: 1, topic: {replication.factor: 1}}}
 )
 
 func TestFewerCPUsFailUntilTheyAreAccepted(t *testing.T) {
-	t.Chdir(newRepository(t, files{"compose.yml": slowNode}))
-	files{"compose.yml": slowNode}.replacing("0.02", "0.01").write(t, ".")
+	t.Chdir(filetree.NewRepository(t, files{"compose.yml": slowNode}))
+	files{"compose.yml": slowNode}.Replacing("0.02", "0.01").Write(t, ".")
 
 	code, out := runInAction("compare -q --against HEAD . --out json=c.json --out verdict-markdown=c.md")
 	require.Equal(t, codeFail, code, out)
@@ -47,7 +49,7 @@ func TestFewerCPUsFailUntilTheyAreAccepted(t *testing.T) {
 	data, _ = os.ReadFile("c.md")
 	require.Regexp(t, `\| ❌ +\| healthy .*limit: CPU of n1(.*\n)+<details>(.*\n)+    ./compose.yml rabbitmq.cpu=0.01\n`, string(data))
 
-	files{"c.json": "", "c.md": ""}.write(t, ".")
+	files{"c.json": "", "c.md": ""}.Write(t, ".")
 	requireGate(t, "HEAD . --budget sustainable_throughput=70% --lang zh", codeOK, `可持续吞吐量.*-[45]\d %`)
 	require.Equal(t, "./compose.yml rabbitmq.cpu=0.01\n", acceptPrinted(t, out))
 	requireGate(t, "HEAD .", codeOK, `healthy .* accepted; limit`)
@@ -55,10 +57,10 @@ func TestFewerCPUsFailUntilTheyAreAccepted(t *testing.T) {
 
 func TestClustersOfOneNameHaveTheirOwnRates(t *testing.T) {
 	start := files{"k.yaml": strings.Replace(rabbitCluster, "bus", "shop", 1) + "---\n" + strimziShop}.
-		replacing("requests: {cpu: 200m}", "limits: {cpu: 30m}")
-	t.Chdir(newRepository(t, start))
+		Replacing("requests: {cpu: 200m}", "limits: {cpu: 30m}")
+	t.Chdir(filetree.NewRepository(t, start))
 
-	start.replacing("30m", "10m").write(t, ".")
+	start.Replacing("30m", "10m").Write(t, ".")
 	out := requireGate(t, "HEAD .", codeFail, `^REGRESSION: 1 new problem\n.*shop kafka: the sustainable rate falls`)
 	require.NotContains(t, out, "shop rabbitmq")
 }
@@ -71,8 +73,8 @@ func TestHardwareThatCannotBeJudgedIsNamed(t *testing.T) {
 		`cpu 8 -> \(not set\)`: {", limits: {cpu: 8}", ""},
 	} {
 		t.Run(key, func(t *testing.T) {
-			t.Chdir(newRepository(t, files{"bus.yaml": cluster}))
-			files{"bus.yaml": cluster}.replacing(oldNew...).write(t, ".")
+			t.Chdir(filetree.NewRepository(t, files{"bus.yaml": cluster}))
+			files{"bus.yaml": cluster}.Replacing(oldNew...).Write(t, ".")
 
 			out := requireGate(t, "HEAD .", codeOK, `\? not judged: .*rabbitmq\.`+key)
 			require.NotContains(t, out, "nothing that is simulated")
@@ -82,24 +84,24 @@ func TestHardwareThatCannotBeJudgedIsNamed(t *testing.T) {
 }
 
 func TestALoadThatIsNoLongerCarriedAlwaysFails(t *testing.T) {
-	t.Chdir(newRepository(t, files{"pay.yaml": slowDisks, acceptedFile: "pay workload.producerRate=150\npay disk.bandwidth=500kB\n"}))
-	files{"pay.yaml": slowDisks}.replacing("1MB", "500kB").write(t, ".")
+	t.Chdir(filetree.NewRepository(t, files{"pay.yaml": slowDisks, compare.DefaultAcceptFile: "pay workload.producerRate=150\npay disk.bandwidth=500kB\n"}))
+	files{"pay.yaml": slowDisks}.Replacing("1MB", "500kB").Write(t, ".")
 	requireGate(t, "HEAD .", codeOK, `accepted: pay kafka: the sustainable rate falls by [45]\d %`)
 
-	files{"pay.yaml": slowDisks}.replacing("Rate: 20", "Rate: 150").write(t, ".")
+	files{"pay.yaml": slowDisks}.Replacing("Rate: 20", "Rate: 150").Write(t, ".")
 	out := requireGate(t, "HEAD . --budget sustainable_throughput=100%", codeFail, `sustains only \S+ of its load of 150/s`)
 	require.NotContains(t, out, "mqsim-accepted.txt")
 
-	commitAll(t, ".")
-	files{"pay.yaml": slowDisks}.replacing("Rate: 20", "Rate: 150", "1MB", "1100kB").write(t, ".")
+	filetree.CommitAll(t, ".")
+	files{"pay.yaml": slowDisks}.Replacing("Rate: 20", "Rate: 150", "1MB", "1100kB").Write(t, ".")
 	requireGate(t, "HEAD .", codeOK, "^OK")
 }
 
 func TestAWideBudgetDoesNotFoldARow(t *testing.T) {
-	start := files{"pay.yaml": slowDisks + "faults: [{at: 2s, duration: 5s, action: kill, selector: primary}]\n"}.replacing("duration: 1s", "duration: 50s")
-	t.Chdir(newRepository(t, start))
+	start := files{"pay.yaml": slowDisks + "faults: [{at: 2s, duration: 5s, action: kill, selector: primary}]\n"}.Replacing("duration: 1s", "duration: 50s")
+	t.Chdir(filetree.NewRepository(t, start))
 
-	start.replacing("5s", "30s").write(t, ".")
+	start.Replacing("5s", "30s").Write(t, ".")
 	_, out := runInProcess("compare -q --against HEAD . --budget write_downtime=1000%")
 	require.Regexp(t, `\n +scenario pay +writes down +\S+ s +3\d\S* s `, out)
 }
@@ -110,36 +112,14 @@ func TestAFixCostsOnlyItsOwnFall(t *testing.T) {
 	const args = "HEAD . --max-regress 100000%" // the latency of the scenario's own run rises too
 	start := strings.NewReplacer("1MB", "2MB, fsync: 20ms", "Rate: 20", "Rate: 3").Replace(slowDisks)
 	fix := []string{"factor: 1", "factor: 1, flush.messages: 1"}
-	t.Chdir(newRepository(t, files{"pay.yaml": start}))
+	t.Chdir(filetree.NewRepository(t, files{"pay.yaml": start}))
 
-	files{"pay.yaml": start}.replacing(fix...).write(t, ".")
+	files{"pay.yaml": start}.Replacing(fix...).Write(t, ".")
 	requireGate(t, args, codeOK, `healthy .* -\d+ % +the cost of flush.messages;`)
 
-	files{"pay.yaml": start}.replacing(append(fix, "2MB", "1MB")...).write(t, ".")
+	files{"pay.yaml": start}.Replacing(append(fix, "2MB", "1MB")...).Write(t, ".")
 	out := requireGate(t, args, codeFail, `apart from the cost of flush.messages, the sustainable rate falls by [45]\d %`)
 	require.Equal(t, "./pay.yaml disk.bandwidth=1MB\n", acceptPrinted(t, out))
-}
-
-func TestBothSidesOfADeploymentGetTheSameLoad(t *testing.T) {
-	topics := func(partitions map[string]int) map[string]*topic {
-		all := map[string]*topic{}
-		for name, n := range partitions {
-			all[name] = &topic{Partitions: n}
-		}
-		return all
-	}
-	before, after := topics(map[string]int{"b": 60, "c": 3, "d": 4, "gone": 9}), topics(map[string]int{"a": 1, "b": 2, "c": 3, "d": 4})
-
-	for _, c := range []struct {
-		own, other map[string]*topic
-		want       []int
-	}{{before, after, []int{60, 7, 9}}, {after, before, []int{2, 7, 1}}} {
-		streams, weights := mergeTopics(c.own, c.other)
-		require.Equal(t, []int{60, 7, 0}, weights)
-		for i, s := range streams {
-			require.Equal(t, c.want[i], s.Partitions)
-		}
-	}
 }
 
 // The thresholds are those of docs/ci/github.yml. Another seed stands for any edit that only shifts the events.
@@ -147,7 +127,7 @@ func TestAHarmlessEditRaisesNoAlertInTheHistory(t *testing.T) {
 	testflag.Long(t)
 	const scenario = "name: pay\nseed: 1\nduration: 30s\ndisk: {bandwidth: 1MB}\nworkload: {partitionsPerTopic: 6, producerRate: 10, messageSize: 10kB}\n" +
 		"systems: {kafka: {version: '4.1', producer: {acks: 1, linger.ms: 5}}}\nfaults: [{at: 5s, duration: 15s, action: power-loss, selector: primary}]\n"
-	t.Chdir(newRepository(t, nil))
+	t.Chdir(filetree.NewRepository(t, nil))
 	record := func(format string) map[string]float64 {
 		var entries []struct {
 			Name  string
@@ -162,16 +142,16 @@ func TestAHarmlessEditRaisesNoAlertInTheHistory(t *testing.T) {
 		return values
 	}
 
-	for format, threshold := range map[string]float64{rateHistory: 1.5, failureHistory: 2} {
-		files{"pay.yaml": scenario}.write(t, ".")
-		commitAll(t, ".")
+	for format, threshold := range map[string]float64{"capacity-benchmark-action": 1.5, "benchmark-action": 2} {
+		files{"pay.yaml": scenario}.Write(t, ".")
+		filetree.CommitAll(t, ".")
 		before := record(format)
-		files{"pay.yaml": scenario}.replacing("seed: 1", "seed: 77", "linger.ms: 5", "linger.ms: 6").write(t, ".")
-		commitAll(t, ".")
+		files{"pay.yaml": scenario}.Replacing("seed: 1", "seed: 77", "linger.ms: 5", "linger.ms: 6").Write(t, ".")
+		filetree.CommitAll(t, ".")
 		after := record(format)
 
-		require.Contains(t, before, map[string]string{rateHistory: "./pay.yaml kafka / broker-down / sustainable_throughput",
-			failureHistory: "./pay.yaml kafka / run:pay / write_downtime"}[format])
+		require.Contains(t, before, map[string]string{"capacity-benchmark-action": "./pay.yaml kafka / broker-down / sustainable_throughput",
+			"benchmark-action": "./pay.yaml kafka / run:pay / write_downtime"}[format])
 		for name, was := range before {
 			require.Less(t, max(was/after[name], after[name]/was), threshold, name)
 		}

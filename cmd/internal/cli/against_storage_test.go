@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/filetree"
 )
 
 // This file has the changes after which servers do or do not find their data.
@@ -45,13 +47,13 @@ spec:
 
 func TestStorageThatIsLeftBehind(t *testing.T) {
 	strimzi, compose, msk := files{"k.yaml": strimziShop}, files{"compose.yml": withVolume}, files{"main.tf": mskShop}
-	jbod := strimzi.replacing("{type: persistent-claim, size: 500Gi}",
+	jbod := strimzi.Replacing("{type: persistent-claim, size: 500Gi}",
 		"{type: jbod, volumes: [{id: 0, type: persistent-claim}, {id: 1, type: persistent-claim}]}", "requests: {cpu: 200m}", "limits: {cpu: 20m}")
 	overlay := files{"r.yaml": rabbitCluster, "kustomization.yaml": "resources: [r.yaml]\nnamespace: shop\n"}
 	set, release := files{"s.yaml": rabbitSet}, files{"r.yaml": rabbitRelease}
-	claimed := set.replacing("StatefulSet", "Deployment",
+	claimed := set.Replacing("StatefulSet", "Deployment",
 		"  volumeClaimTemplates: [{metadata: {name: store}}]", "      volumes: [{name: store, persistentVolumeClaim: {claimName: kept}}]").
-		adding(files{"c.yaml": "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: kept}\n"})
+		Adding(files{"c.yaml": "apiVersion: v1\nkind: PersistentVolumeClaim\nmetadata: {name: kept}\n"})
 	chart := files{"Chart.yaml": "name: c\nversion: 1.0.0\n", "values.yaml": "suffix: mq\n",
 		"templates/r.yaml": strings.Replace(rabbitCluster, "bus", "'{{ .Release.Name }}-{{ .Values.suffix }}'", 1)}
 	module := files{"main.tf": "module \"bus\" {\n  source = \"./m\"\n}\n", "m/main.tf": mskShop}
@@ -81,8 +83,8 @@ func TestStorageThatIsLeftBehind(t *testing.T) {
 		"a service":            {compose, []string{"  mq:", "  bus:"}, ""},
 		"a node":               {compose, []string{"hostname: mq", "hostname: bus"}, "node=rabbit@mq -> node=rabbit@bus"},
 		"a mount point":        {compose, []string{"/rabbitmq\n", "/rabbitmq/mnesia\n"}, "directory=mnesia -> directory=."},
-		"a folder":             {compose.replacing("- data", "- ./data"), []string{"./data", "./bus"}, "directory=data/mnesia -> directory=bus/mnesia"},
-		"the same folder":      {compose.replacing("- data", "- ./data"), []string{"data:/var/lib/rabbitmq", "data/mnesia:/var/lib/rabbitmq/mnesia"}, ""},
+		"a folder":             {compose.Replacing("- data", "- ./data"), []string{"./data", "./bus"}, "directory=data/mnesia -> directory=bus/mnesia"},
+		"the same folder":      {compose.Replacing("- data", "- ./data"), []string{"data:/var/lib/rabbitmq", "data/mnesia:/var/lib/rabbitmq/mnesia"}, ""},
 		"a host's directory":   {hosts, []string{"/data\nbroker", "/new\nbroker"}, "directory=/data -> directory=/new"},
 
 		"a StatefulSet":         {set, []string{"bus", "mq"}, "claim=store-bus-* -> claim=store-mq-*"},
@@ -103,10 +105,10 @@ func TestStorageThatIsLeftBehind(t *testing.T) {
 		"a module":           {module, []string{`"bus"`, `"mq"`}, "address=module.bus.aws_msk_cluster.shop -> address=module.mq."},
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Chdir(newRepository(t, c.start))
-			edited := c.start.replacing(c.edits...)
+			t.Chdir(filetree.NewRepository(t, c.start))
+			edited := c.start.Replacing(c.edits...)
 			require.NotEqual(t, c.start, edited)
-			edited.write(t, ".")
+			edited.Write(t, ".")
 			if c.want == "" {
 				requireGate(t, "HEAD .", codeOK, "^OK")
 				return
@@ -122,28 +124,28 @@ func TestStorageThatIsLeftBehind(t *testing.T) {
 func TestARenamedPoolIsMarkedInItsOwnFile(t *testing.T) {
 	second := strings.Replace(strimziPool, "name: pool", "name: second", 1)
 	start := files{"a.yaml": strimziShop, "b.yaml": strings.Replace(second, "controller, ", "", 1)}
-	t.Chdir(newRepository(t, start))
+	t.Chdir(filetree.NewRepository(t, start))
 
-	start.replacing("second", "third").write(t, ".")
+	start.Replacing("second", "third").Write(t, ".")
 	_, out := runInAction("compare -q --rate 1 --against HEAD .")
 	require.Regexp(t, `::error file=b.yaml,line=4,.*left behind`, out)
 }
 
 func TestAcceptedStorageExcusesNoLaterRename(t *testing.T) {
 	start := files{"compose.yml": withVolume}
-	t.Chdir(newRepository(t, start))
-	start.replacing("data", "second").write(t, ".")
+	t.Chdir(filetree.NewRepository(t, start))
+	start.Replacing("data", "second").Write(t, ".")
 	acceptPrinted(t, requireGate(t, "HEAD .", codeFail, "left behind"))
-	commitAll(t, ".")
+	filetree.CommitAll(t, ".")
 
-	start.replacing("data", "third").write(t, ".")
+	start.Replacing("data", "third").Write(t, ".")
 	requireGate(t, "HEAD .", codeFail, "volume=second -> volume=third")
 }
 
 func TestARemovedClusterIsNotTakenForItsTwin(t *testing.T) {
 	dev := strings.Replace(rabbitCluster, "bus", "dev", 1)
-	t.Chdir(newRepository(t, files{"r.yaml": dev + "---\n" + rabbitCluster}))
+	t.Chdir(filetree.NewRepository(t, files{"r.yaml": dev + "---\n" + rabbitCluster}))
 
-	files{"r.yaml": rabbitCluster}.write(t, ".")
+	files{"r.yaml": rabbitCluster}.Write(t, ".")
 	requireGate(t, "HEAD .", codeFail, `^REGRESSION: 1 new problem\n.* dev rabbitmq: the cluster has gone`)
 }

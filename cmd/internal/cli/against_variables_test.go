@@ -1,12 +1,12 @@
 package cli
 
 import (
-	"maps"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/filetree"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
@@ -30,12 +30,6 @@ var (
 	}
 )
 
-func (f files) adding(more files) files {
-	all := maps.Clone(f)
-	maps.Copy(all, more)
-	return all
-}
-
 func TestTheFileOfAnEnvironment(t *testing.T) {
 	const (
 		tfvars  = `prod.tfvars has changed: .* pass it and \S*\*\.tf in place of a directory`
@@ -48,10 +42,10 @@ func TestTheFileOfAnEnvironment(t *testing.T) {
 		"other/prod.tfvars": "size = 9\n"}
 	shared := files{"compose.yml": withVolume + "    env_file: .env\n", ".env": "RABBITMQ_NODENAME=a\nTAG=1\n",
 		".env.production": "RABBITMQ_NODENAME=one\nTAG=two\n"}
-	passedOn := withEnvFile.adding(files{"compose.yml": withVolume + "    environment: [BUS]\n"})
+	passedOn := withEnvFile.Adding(files{"compose.yml": withVolume + "    environment: [BUS]\n"})
 	document := files{"compose.yml": withVolume,
 		"application.yml": "spring: {application: {name: shop}}\n---\nspring.config.activate.on-profile: prod\n" + withProfile["app/application-prod.yml"]}
-	placeholder := withProfile.adding(files{"app/application.yml": "spring.rabbitmq.listener.simple.prefetch: ${shop.ahead:5}\n",
+	placeholder := withProfile.Adding(files{"app/application.yml": "spring.rabbitmq.listener.simple.prefetch: ${shop.ahead:5}\n",
 		"app/application-prod.yml": "shop: {ahead: 7}\n"})
 
 	for name, c := range map[string]struct {
@@ -73,17 +67,17 @@ func TestTheFileOfAnEnvironment(t *testing.T) {
 		"one of an env_file":          {shared, "=one", "=three", envFile},
 		"another one of an env_file":  {shared, "two", "three", ""},
 		"a setting of a profile":      {withProfile, "correlated", "none", profile},
-		"its address and its port":    {withProfile.replacing("two", "one"), "one", "three", ""},
+		"its address and its port":    {withProfile.Replacing("two", "one"), "one", "three", ""},
 		"a document of a profile":     {document, "correlated", "none", profile},
 		"another key of the document": {document, "two", "three", ""},
 		"a placeholder":               {placeholder, "7", "9", profile},
-		"a profile of two clusters":   {withProfile.adding(files{"dev/compose.yml": withVolume}), "correlated", "none", "has changed"},
+		"a profile of two clusters":   {withProfile.Adding(files{"dev/compose.yml": withVolume}), "correlated", "none", "has changed"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			t.Chdir(newRepository(t, c.start))
-			edited := c.start.replacing(c.old, c.text)
+			t.Chdir(filetree.NewRepository(t, c.start))
+			edited := c.start.Replacing(c.old, c.text)
 			require.NotEqual(t, c.start, edited)
-			edited.write(t, ".")
+			edited.Write(t, ".")
 			if c.want == "" {
 				requireGate(t, "HEAD .", codeOK, "^OK")
 				return
@@ -111,9 +105,9 @@ func TestFollowingTheVerdictJudgesTheFile(t *testing.T) {
 		". --profile prod":            {withProfile, "correlated", "none", `confirms`},
 	} {
 		t.Run(args, func(t *testing.T) {
-			c.start = c.start.replacing("hostname: mq\n", "hostname: mq\n    cpus: 0.02\n")
-			t.Chdir(newRepository(t, c.start))
-			c.start.replacing(c.old, c.text).write(t, ".")
+			c.start = c.start.Replacing("hostname: mq\n", "hostname: mq\n    cpus: 0.02\n")
+			t.Chdir(filetree.NewRepository(t, c.start))
+			c.start.Replacing(c.old, c.text).Write(t, ".")
 
 			_, verdict := runInProcess("compare -q -v --rate 1 --against HEAD " + args)
 			require.Regexp(t, c.want, verdict)
@@ -123,8 +117,8 @@ func TestFollowingTheVerdictJudgesTheFile(t *testing.T) {
 }
 
 func TestTheFormerNameOfVariableFilesIsStillIgnored(t *testing.T) {
-	t.Chdir(newRepository(t, withTfvars))
-	withTfvars.replacing("size = 6", "size = 9").write(t, ".")
+	t.Chdir(filetree.NewRepository(t, withTfvars))
+	withTfvars.Replacing("size = 6", "size = 9").Write(t, ".")
 	requireGate(t, "HEAD . --ignore unread:-var-file", codeOK, "^OK")
 	requireGate(t, "HEAD . --ignore unread:prod.tfvars", codeOK, "^OK")
 	requireGate(t, "HEAD . --ignore unread:dev.tfvars", codeFail, "^INCOMPLETE")

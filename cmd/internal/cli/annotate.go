@@ -5,8 +5,6 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/rogpeppe/go-internal/diff"
-
 	"github.com/mqsim/mqsim/gate"
 	"github.com/mqsim/mqsim/result"
 )
@@ -79,34 +77,6 @@ func (a *app) annotateComparison(c *gate.Comparison, adjust func(file string, li
 			x.add(place, "mqsim compare", note.Text)
 		}
 	}
-}
-
-// findChangedLine returns the first changed line of a file from some line on, or else the last one before it. The importer knows only
-// where the resource begins that has a limit or a number of partitions, and a removed setting has no line at all.
-func findChangedLine(base, now *side, file string, line int) int {
-	earlier, _ := now.tree.Locate(file)
-	was, _ := base.reading.Open(earlier) // every line of a new file has changed
-	is, _ := now.reading.Open(file)
-
-	found, at := line, 0
-	for text := range strings.Lines(string(diff.Diff("", was, "", is))) {
-		switch {
-		case strings.HasPrefix(text, "@@"):
-			_, _ = fmt.Sscanf(text[strings.IndexByte(text, '+'):], "+%d", &at)
-		case at == 0: // the head
-		case text[0] == ' ':
-			at++
-		case text[0] == '+' || text[0] == '-':
-			if at >= line {
-				return at
-			}
-			found = at
-			if text[0] == '+' {
-				at++
-			}
-		}
-	}
-	return found
 }
 
 // inRepository is a scenario's path as GitHub names files: from the root of the repository.

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"slices"
 	"strings"
 
@@ -14,9 +15,9 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/audit"
 	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/cmd/internal/importer/inputs"
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/report"
-	"github.com/mqsim/mqsim/scenarios"
 )
 
 // auditOptions are the flags of audit.
@@ -106,7 +107,7 @@ func (o *auditOptions) validate() (*audit.Gate, error) {
 		}
 	}
 	if o.anchor != "" {
-		if _, err := readConfig(o.anchor); err != nil {
+		if _, err := inputs.ReadRegular(o.anchor); err != nil {
 			return nil, usage("--anchor: %w", err)
 		}
 	}
@@ -115,20 +116,6 @@ func (o *auditOptions) validate() (*audit.Gate, error) {
 		return nil, usage("--fail-on %w", err)
 	}
 	return gate, nil
-}
-
-// anchorOf returns the file at which SARIF shows the results whose own input is no file, or "" if there is none.
-func (o *auditOptions) anchorOf(args []string, clusters []*importer.Cluster, open func(string) ([]byte, error)) string {
-	names := slices.Clone(args)
-	for _, c := range clusters {
-		names = append(names, c.At.File)
-	}
-	for _, name := range names {
-		if _, err := open(name); err == nil {
-			return cmp.Or(o.anchor, name)
-		}
-	}
-	return o.anchor
 }
 
 func (a *app) audit(ctx context.Context, args []string, o *auditOptions) error {
@@ -144,7 +131,7 @@ func (a *app) audit(ctx context.Context, args []string, o *auditOptions) error {
 	if err != nil {
 		return err
 	}
-	reading, err := o.forImporter(args)
+	reading, err := o.confine(args)
 	if err != nil {
 		return err
 	}
@@ -157,15 +144,15 @@ func (a *app) audit(ctx context.Context, args []string, o *auditOptions) error {
 	if err := files.Check(); err != nil {
 		return usage("%w", err)
 	}
-	if err := applySets(found.clusters, o.sets); err != nil {
+	if err := audit.ApplySets(found.Clusters, o.sets); err != nil {
 		return err
 	}
 
-	opt := o.forAudit(reading)
-	opt.Gate = gate
+	opt := o.forAudit()
+	opt.Gate, opt.Open = gate, reading.Open
 	opt.Brief = !o.verbose && allIn(sinks, "table", "markdown")
 	if slices.ContainsFunc(sinks, func(s sink) bool { return s.format == "sarif" }) {
-		opt.Anchor = o.anchorOf(args, found.clusters, reading.Open)
+		opt.Anchor = cmp.Or(o.anchor, audit.FindAnchor(args, found.Clusters, reading.Open))
 		if opt.Anchor == "" {
 			a.log("warning: no input is a file, so a code host cannot show where the results belong; name one with --anchor")
 		}
@@ -173,32 +160,60 @@ func (a *app) audit(ctx context.Context, args []string, o *auditOptions) error {
 	return a.auditDeployments(ctx, found, opt, sinks, o)
 }
 
-func (o *auditOptions) forAudit(reading importer.Options) audit.Options {
-	return audit.Options{Acks: o.acks.value, Copies: o.copies, Rate: o.rate, Seeds: o.seeds, Jobs: o.jobs, Ignore: o.ignore, Open: reading.Open}
+func (o *auditOptions) forAudit() audit.Options {
+	return audit.Options{Acks: o.acks.value, Copies: o.copies, Rate: o.rate, Seeds: o.seeds, Jobs: o.jobs, Ignore: o.ignore}
 }
 
-// runAudit is audit.Run with its progress shown, and with the problems of the files printed.
-func (a *app) runAudit(ctx context.Context, clusters []*importer.Cluster, opt audit.Options, quiet bool) (*audit.Report, error) {
-	p := a.startProgress(quiet)
-	opt.Progress = func(done, total int) { p.update(done, total, "") }
-	r, err := audit.Run(ctx, clusters, opt)
-	p.end()
-
-	if problems, ok := errors.AsType[scenarios.Problems](err); ok {
-		a.printProblems(problems)
-		return nil, usage("%s in the files", problemCount(len(problems)))
+// deployments reads the arguments of audit: a directory, or scenarios and the files by which a cluster runs. It prints no warnings
+// about those files, because the report has them.
+func (a *app) deployments(args []string, opt importer.Options) (given inputs.Given, err error) {
+	if err := inputs.CheckDirectory(args); err != nil {
+		return given, err
 	}
-	return r, err
+
+	var written, others []string
+	for _, arg := range args {
+		data, err := inputs.ReadRegular(arg) // it leaves a pipe unread
+		isScenario := err == nil && inputs.IsScenario(data)
+		isBuiltIn := errors.Is(err, os.ErrNotExist) && slices.Contains(a.names(), arg)
+		switch {
+		case isScenario && !isFile(arg): // load would look for it in the library
+			written = append(written, "./"+arg)
+		case isScenario || isBuiltIn:
+			written = append(written, arg)
+		default:
+			others = append(others, arg)
+		}
+	}
+
+	var systems []*importer.Cluster
+	if len(written) > 0 {
+		list, err := a.load(written, &runOptions{quiet: true, cases: baseOnly})
+		if err != nil {
+			return given, err
+		}
+		for _, s := range list {
+			systems = append(systems, inputs.ClustersOf(s)...)
+		}
+	}
+	if len(others) > 0 {
+		given, err = a.readInputs(others, opt)
+	}
+	given.Clusters = append(systems, given.Clusters...)
+	return given, err
 }
 
 // auditDeployments audits the clusters, writes the reports and applies the gate. A bug of mqsim outranks the gate.
-func (a *app) auditDeployments(ctx context.Context, found deployments, opt audit.Options, sinks []sink, o *auditOptions) error {
-	r, err := a.runAudit(ctx, found.clusters, opt, o.quiet)
+func (a *app) auditDeployments(ctx context.Context, found inputs.Given, opt audit.Options, sinks []sink, o *auditOptions) error {
+	p := a.startProgress(o.quiet)
+	opt.Progress = func(done, total int) { p.update(done, total, "") }
+	r, err := audit.Run(ctx, found.Clusters, opt)
+	p.end()
 	if r == nil {
-		return err
+		return a.explainProblems(err)
 	}
 	bugs := err // with a report, these are the only errors
-	for _, crash := range found.crashes {
+	for _, crash := range found.Crashes {
 		r.AddError(crash.Name, crash.At, crash.Err)
 		bugs = errors.Join(bugs, crash.Err)
 	}

@@ -39,7 +39,7 @@ func TestBugInOneDeploymentLeavesTheOthersAudited(t *testing.T) {
 	var out bytes.Buffer
 	a := &app{engine: realEngine{}, streams: streams{out: &out, err: &bytes.Buffer{}, env: func(string) string { return "" }}}
 	o := &auditOptions{failOn: "loss"}
-	reading, err := o.forImporter([]string{"."})
+	reading, err := o.confine([]string{"."})
 	require.NoError(t, err)
 	open := reading.Open
 	reading.Open = func(name string) ([]byte, error) {
@@ -50,7 +50,7 @@ func TestBugInOneDeploymentLeavesTheOthersAudited(t *testing.T) {
 	}
 	found, err := a.deployments([]string{"."}, reading)
 	require.NoError(t, err)
-	require.Len(t, found.clusters, 2)
+	require.Len(t, found.Clusters, 2)
 
 	err = a.auditDeployments(&faultyContext{Context: t.Context()}, found, audit.Options{Gate: &audit.Gate{Loss: true}}, []sink{{format: "json"}}, o)
 	require.Equal(t, codeInvalid, exit.Code(err))
@@ -67,5 +67,5 @@ func TestBugInOneDeploymentLeavesTheOthersAudited(t *testing.T) {
 
 	found, err = a.deployments([]string{filepath.Join("reading", "compose.yaml")}, reading)
 	require.NoError(t, err)
-	require.Len(t, found.crashes, 1, "a file on the command line gets a report too")
+	require.Len(t, found.Crashes, 1, "a file on the command line gets a report too")
 }

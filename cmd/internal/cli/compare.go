@@ -2,24 +2,22 @@ package cli
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"io"
-	"os"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/mqsim/mqsim/cmd/internal/capacity"
+	"github.com/mqsim/mqsim/cmd/internal/compare"
 	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/gate"
-	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/base/outfile"
-	"github.com/mqsim/mqsim/internal/base/plain"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
 )
 
@@ -59,15 +57,15 @@ func (a *app) compareCommand() *cobra.Command {
 	a.limitFlag(c, &o.noLimit)
 	fs.VisitAll(func(f *pflag.Flag) { o.needAgainst = append(o.needAgainst, f) })
 
-	o.registerOutputs(a, c, slices.Concat(gate.Formats, []string{"junit"}, workTreeFormats))
+	o.registerOutputs(a, c, slices.Concat(gate.Formats, []string{"junit"}, compare.WorkTreeFormats))
 	fs.StringVar(&o.against, "against", "", a.say("compare the paths with their state at the git revision `REV`"))
 	fs.StringVar(&o.percent, "max-regress", "5%", a.say("how much worse times, rates and bytes may get, in `PERCENT`"))
 	fs.StringArrayVar(&o.budgets, "budget", nil, a.say("how much worse one metric may get, without a floor: `METRIC=PERCENT` or METRIC=AMOUNT (repeatable)"))
 	fs.BoolVarP(&o.verbose, "verbose", "v", false, a.say("show every figure that moved, also within its budget or the noise"))
 	fs.BoolVar(&o.changed, "changed", false, a.say("treat scenario changes as intended: exit with 0 or 1, not 2"))
-	fs.BoolVar(&o.failOnLoss, "fail-on-loss", true, a.say("exit with 1 if a changed setting newly allows a loss, even if no run loses a message"))
+	fs.BoolVar(&o.rules.FailOnLoss, "fail-on-loss", true, a.say("exit with 1 if a changed setting newly allows a loss, even if no run loses a message"))
 	fs.BoolVar(&o.failOnIncomplete, "fail-on-incomplete", true, a.say("exit with 1 if the verdict is INCOMPLETE, as for a changed file that was not read"))
-	fs.StringVar(&o.acceptFile, "accept", "", a.say("accept the losses and removed systems that `FILE` lists, if it exists"))
+	fs.StringVar(&o.rules.AcceptFile, "accept", "", a.say("accept the losses and removed systems that `FILE` lists, if it exists"))
 	fs.BoolVar(&o.exact, "exact", false, a.say("exit with 1 if any trace, verdict or metric differs, or a run is new or missing"))
 	c.MarkFlagsMutuallyExclusive("against", "exact")
 	return c
@@ -76,33 +74,32 @@ func (a *app) compareCommand() *cobra.Command {
 // compareOptions are the flags of compare.
 type compareOptions struct {
 	auditOptions
-	against, percent, acceptFile string
-	budgets                      []string
-	changed, exact, noLimit      bool
-	failOnLoss, failOnIncomplete bool
+	against, percent        string
+	budgets                 []string
+	changed, exact, noLimit bool
+	failOnIncomplete        bool
 
 	needAgainst []*pflag.Flag
-	rules       []gate.Budget // from percent and budgets
-	files       *outfile.Plan
+	rules       compare.Rules // its budgets follow from percent and budgets
 }
 
 func (a *app) compare(c *cobra.Command, paths []string, o *compareOptions) (err error) {
 	if o.exact && (c.Flags().Changed("max-regress") || len(o.budgets) > 0) {
 		return usage("--exact allows no difference, so it cannot be combined with --max-regress or --budget")
 	}
-	if o.exact && (c.Flags().Changed("fail-on-loss") || o.acceptFile != "") {
+	if o.exact && (c.Flags().Changed("fail-on-loss") || o.rules.AcceptFile != "") {
 		return usage("--exact allows no difference, so it cannot be combined with --fail-on-loss or --accept")
 	}
-	o.rules, err = rulesOf(o.percent, o.budgets)
+	o.rules.Budgets, err = rulesOf(o.percent, o.budgets)
 	if err != nil {
 		return err
 	}
 
-	o.files, err = a.files(o.force, paths...)
+	o.rules.Files, err = a.files(o.force, paths...)
 	if err != nil {
 		return err
 	}
-	sinks, err := o.sinks(o.files, gate.Schema)
+	sinks, err := o.sinks(o.rules.Files, gate.Schema)
 	if err != nil {
 		return err
 	}
@@ -113,7 +110,8 @@ func (a *app) compare(c *cobra.Command, paths []string, o *compareOptions) (err 
 	if err := o.requireAgainst(sinks); err != nil {
 		return err
 	}
-	comparison, err := o.judge(paths)
+	read := func(path string) (*compare.File, error) { return readResultWith(path, compare.Decode) }
+	comparison, err := compare.Stored(compare.StoredOptions{Rules: o.rules, Paths: paths, Read: read, Changed: o.changed, Exact: o.exact})
 	if err != nil {
 		return err
 	}
@@ -121,6 +119,65 @@ func (a *app) compare(c *cobra.Command, paths []string, o *compareOptions) (err 
 	return a.conclude(comparison, sinks, o, func(w io.Writer, format string, look report.Options) error {
 		return comparison.Write(w, format, look.Lang, o.verbose)
 	})
+}
+
+func (a *app) compareAgainst(c *cobra.Command, paths []string, sinks []sink, o *compareOptions) error {
+	ctx, stop := context.WithCancel(c.Context())
+	defer stop()
+	opt, err := a.optionsAgainst(c, paths, sinks, o)
+	if err != nil {
+		return err
+	}
+
+	change, err := compare.Read(ctx, opt)
+	if err != nil {
+		return err
+	}
+	a.printWarnings(warningsOf(change.Scenarios())) // also with -q, which the published jobs pass to hide the progress
+	a.orderly.Store(true)
+
+	judged, err := change.Judge(ctx)
+	if err != nil {
+		return a.explainProblems(err)
+	}
+	for _, note := range judged.Notes {
+		a.note("%s", note)
+	}
+	a.annotate(judged.Results)
+	a.annotateComparison(judged.Comparison, change.FindChangedLine)
+	return a.conclude(judged.Comparison, sinks, o, func(w io.Writer, format string, look report.Options) error {
+		return judged.Render(w, format, look, o.verbose)
+	})
+}
+
+// optionsAgainst checks the flags of compare --against, and connects it to the terminal and to the limits of this machine.
+func (a *app) optionsAgainst(c *cobra.Command, paths []string, sinks []sink, o *compareOptions) (compare.Options, error) {
+	if _, err := o.validate(); err != nil {
+		return compare.Options{}, err
+	}
+	reading, err := o.forImporter()
+	if err != nil {
+		return compare.Options{}, err
+	}
+
+	opt := compare.Options{Rules: o.rules, Revision: o.against, Paths: paths, Roots: o.roots, Reading: reading, Audit: o.forAudit(), Sets: o.sets}
+	for _, s := range sinks {
+		opt.Formats = append(opt.Formats, s.format)
+	}
+	opt.CheckSize = func(list []*scenarios.Scenario) error { return a.affordable(list, &runOptions{noLimit: o.noLimit}) }
+	opt.Simulate = func(ctx context.Context, run runner.Options, withFixes bool) (*result.File, error) {
+		own := &runOptions{quiet: o.quiet || len(run.Scenarios) == 0}
+		if withFixes {
+			own.chooseEffort(c, &run, sinks)
+		}
+		f, _, err := a.execute(ctx, run, own, nil)
+		return f, err
+	}
+	opt.StartProgress = func() (func(int, int, i18n.Text), func()) {
+		p := a.startProgress(o.quiet)
+		return func(done, total int, step i18n.Text) { p.update(done, total, step.In(a.errLang)) }, p.end
+	}
+	return opt, nil
 }
 
 // requireAgainst refuses the flags and formats that have no meaning for saved results.
@@ -132,7 +189,7 @@ func (o *compareOptions) requireAgainst(sinks []sink) (err error) {
 		}
 	}
 	for _, s := range sinks {
-		if slices.Contains(workTreeFormats, s.format) {
+		if slices.Contains(compare.WorkTreeFormats, s.format) {
 			err = errors.Join(err, usage(requires, s.format))
 		}
 	}
@@ -153,99 +210,6 @@ func rulesOf(percent string, own []string) ([]gate.Budget, error) {
 		budgets = append(budgets, b)
 	}
 	return gate.Budgets(share, budgets), nil
-}
-
-// readAccepted reads the file of --accept. A job names it before the repository needs one, so it may be missing.
-func (o *compareOptions) readAccepted(name string) (gate.Accepted, error) {
-	if err := o.files.Reads(name); err != nil {
-		return nil, usage("%w", err)
-	}
-	data, err := os.ReadFile(name)
-	if errors.Is(err, os.ErrNotExist) {
-		return nil, nil
-	}
-
-	accepted, problems := gate.ParseAccepted(name, string(plain.UTF8(data)))
-	if err := cmp.Or(err, problems); err != nil {
-		return nil, usage("%w", err)
-	}
-	return accepted, nil
-}
-
-// comparand is a file of compare: a result of run or capacity, or an audit.
-type comparand struct {
-	results *result.File
-	audit   *auditrecord.Report
-	command string // that wrote it
-}
-
-func decodeComparand(name string, data []byte) (*comparand, error) {
-	if audit, err := gate.ReadAudit(name, data); audit != nil || err != nil {
-		return &comparand{audit: audit, command: "audit"}, err
-	}
-	switch r, err := capacity.Read(name, data); {
-	case err != nil:
-		return nil, err
-	case r != nil:
-		return &comparand{results: r.Results(), command: "capacity"}, nil
-	}
-	results, err := result.Read(name, data)
-	return &comparand{results: results, command: "run"}, err
-}
-
-// readPairs reads a pair of results, a pair of audits, or one of each, and returns the two sides.
-func readPairs(paths []string) (base, now comparand, err error) {
-	if len(paths)%2 != 0 {
-		return base, now, usage(expectedPairs)
-	}
-	for pair := range slices.Chunk(paths, 2) {
-		old, baseErr := readResultWith(pair[0], decodeComparand)
-		fresh, newErr := readResultWith(pair[1], decodeComparand)
-		switch {
-		case baseErr != nil || newErr != nil:
-			return base, now, errors.Join(baseErr, newErr)
-		case old.command != fresh.command:
-			return base, now, usage("%s is a result of %s, and cannot be compared with %s, a result of %s", pair[0], old.command, pair[1], fresh.command)
-		case old.audit != nil && base.audit == nil:
-			base.audit, now.audit = old.audit, fresh.audit
-		case old.results != nil && base.results == nil:
-			base.results, now.results = old.results, fresh.results
-		default:
-			return base, now, usage(expectedPairs)
-		}
-	}
-	return base, now, nil
-}
-
-const expectedPairs i18n.Msg = "expected two results, two audits, or a pair of each"
-
-func (o *compareOptions) judge(paths []string) (c *gate.Comparison, _ error) {
-	accepted, err := o.readAccepted(o.acceptFile)
-	if err != nil {
-		return nil, err
-	}
-
-	base, now, err := readPairs(paths)
-	switch {
-	case err != nil:
-		return nil, err
-	case o.exact && base.audit != nil:
-		return nil, usage("--exact compares traces, which an audit does not have")
-	case base.results == nil:
-		c = gate.CompareAudits(base.audit, now.audit)
-	case gate.Comparable(base.results, now.results) != "":
-		return nil, usage("%s", gate.WhyIncomparable(base.results, now.results))
-	case o.exact:
-		return gate.CompareExact(base.results, now.results, o.changed), nil
-	default:
-		c = gate.Compare(base.results, now.results, o.rules, o.changed)
-		if base.audit != nil {
-			c.AddAudits(base.audit, now.audit)
-		}
-	}
-
-	c.Enforce(accepted, o.failOnLoss)
-	return c, nil
 }
 
 // conclude writes the reports of a comparison, and returns its exit code.

@@ -14,8 +14,10 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/audit"
 	"github.com/mqsim/mqsim/cmd/internal/capacity"
+	"github.com/mqsim/mqsim/cmd/internal/compare"
 	"github.com/mqsim/mqsim/cmd/internal/sweep"
 	"github.com/mqsim/mqsim/gate"
+	"github.com/mqsim/mqsim/internal/testutil/filetree"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/report"
 )
@@ -53,16 +55,16 @@ func writeAll(name string, formats []string) (flags string) {
 }
 
 func TestNoOutputHasACredential(t *testing.T) {
-	requireGit(t)
+	filetree.RequireGit(t)
 	scenario := enterPlanted(t)
-	runGit(t, ".", "init", "-q")
-	commitAll(t, ".")
+	filetree.Git(t, ".", "init", "-q")
+	filetree.CommitAll(t, ".")
 	weakened := strings.NewReplacer(planted, planted+"-new", "{acks: all}", "{acks: 1, ssl.key.password: hunter2-added}").Replace(scenario)
 	files{
 		"orders.yaml": weakened,
 		"cases.yaml":  weakened + "cases: {one: {systems: {kafka: {consumer: {ssl.key.password: hunter2-case}}}}}\n",
 		"wrong.yaml":  strings.Replace(weakened, "acks: 1", "acks: 2", 1),
-	}.write(t, ".")
+	}.Write(t, ".")
 
 	const quickly = " --advice=off --other-seeds 0"
 	results := report.FormatNames()
@@ -88,7 +90,7 @@ func TestNoOutputHasACredential(t *testing.T) {
 		commands = append(commands, "audit orders.yaml -v"+setPlanted+writeAll("audit", audit.Formats),
 			"capacity orders.yaml --set kafka.network.bandwidth=100KB"+setPlanted+writeAll("capacity", capacity.Formats),
 			"compare 0.7.0-audit.json out/audit.json -v --out markdown=out/audits.markdown",
-			"compare --against HEAD orders.yaml -v"+writeAll("against", slices.Concat(gate.Formats, workTreeFormats)))
+			"compare --against HEAD orders.yaml -v"+writeAll("against", slices.Concat(gate.Formats, compare.WorkTreeFormats)))
 	}
 	refused := []string{"validate wrong.yaml", "run orders.yaml --set ssl.key.password=hunter2", "serve --user :hunter2"}
 
@@ -115,7 +117,7 @@ func TestAChangedPasswordIsNoChange(t *testing.T) {
 		"rotated.yaml": strings.ReplaceAll(scenario, planted, "another"),
 		"larger.yaml":  strings.Replace(scenario, "{count: 1}", "{count: 2}", 1),
 		"accepted.txt": "orders kafka.broker.ssl.keystore.password=hunter2\n",
-	}.write(t, ".")
+	}.Write(t, ".")
 	for _, name := range []string{"orders", "rotated", "larger"} {
 		code, printed := runOnGitHub("run", name+".yaml", "--other-seeds", "0", "-f", "baseline", "-o", name+".json")
 		require.Equal(t, codeOK, code, printed)

@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/filetree"
 	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
@@ -145,9 +146,9 @@ func TestShownCommandsRun(t *testing.T) {
 	t.Chdir(t.TempDir())
 	require.NoError(t, os.Mkdir("examples", 0o700))
 	require.NoError(t, os.WriteFile("examples/server.properties", example, 0o600))
-	runGit(t, ".", "init", "-q", "-b", "main")
-	runGit(t, ".", "add", ".")
-	runGit(t, ".", "commit", "-q", "-m", "the base of compare --against")
+	filetree.Git(t, ".", "init", "-q", "-b", "main")
+	filetree.Git(t, ".", "add", ".")
+	filetree.Git(t, ".", "commit", "-q", "-m", "the base of compare --against")
 	done := map[string]bool{"mqsim run comparison": true, "mqsim run production-crash": true} // other tests run these
 	for _, command := range shown {
 		command = strings.TrimSpace(strings.TrimPrefix(command, "go run ./cmd/"))

@@ -14,9 +14,11 @@ import (
 	"github.com/stretchr/testify/require"
 	"gopkg.in/yaml.v3"
 
+	"github.com/mqsim/mqsim/cmd/internal/compare"
 	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/cmd/internal/session"
 	"github.com/mqsim/mqsim/internal/checker/impact"
+	"github.com/mqsim/mqsim/internal/testutil/filetree"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
@@ -158,21 +160,21 @@ func crossScenarios(t *testing.T) {
 		t.Run(string(kind), func(t *testing.T) {
 			t.Chdir(t.TempDir())
 			text := withoutExpectations(t, problemSources[kind][0], problemSources[kind][1])
-			files{"s.yaml": text}.write(t, ".")
+			files{"s.yaml": text}.Write(t, ".")
 
 			out := requireVerdict(t, codeFail, run+" --out json=result.json")
 			require.Regexp(t, `"kind": ?"`+string(kind)+`"`, read("result.json"))
 			require.Contains(t, requireExit(t, codeFail, "sweep s.yaml -q --seeds 1 --check-every 0 --results s.jsonl"), "expect: {all: [acked > 0]}")
 			require.Contains(t, requireExit(t, codeFail, "merge s.jsonl"), "problems == 0, was")
 
-			files{"s.yaml": text + findOptOut(t, out, `case: (expect: \{.*?\]\})`)}.write(t, ".")
+			files{"s.yaml": text + findOptOut(t, out, `case: (expect: \{.*?\]\})`)}.Write(t, ".")
 			requireVerdict(t, codeOK, run)
 		})
 	}
 
 	t.Run("none", func(t *testing.T) {
 		t.Chdir(t.TempDir())
-		files{"s.yaml": calmScenario}.write(t, ".")
+		files{"s.yaml": calmScenario}.Write(t, ".")
 		require.NotContains(t, requireVerdict(t, codeOK, run), "EXPECTATIONS")
 		requireExit(t, codeOK, "sweep s.yaml -q --seeds 1..2")
 		requireExit(t, codeOK, "run s.yaml -q --what-if kafka.producer.linger.ms=9")
@@ -180,7 +182,7 @@ func crossScenarios(t *testing.T) {
 
 	t.Run("other seed", func(t *testing.T) {
 		t.Chdir(t.TempDir())
-		files{"s.yaml": raceScenario}.write(t, ".")
+		files{"s.yaml": raceScenario}.Write(t, ".")
 		requireVerdict(t, codeOK, run)
 
 		out := requireVerdict(t, codeFail, run+" --other-seeds 9 --out csv=r.csv --out ndjson=r.ndjson --out json=r.json --out markdown=r.md")
@@ -190,7 +192,7 @@ func crossScenarios(t *testing.T) {
 		assert.Regexp(t, `(?s)"verdict": ?"fail".*"results"`, read("r.json"))
 		assert.Contains(t, read("r.md"), "❌")
 
-		files{"s.yaml": strings.Replace(raceScenario, "problems == 0", findOptOut(t, out, `one seed: (\{.*?\})`), 1)}.write(t, ".")
+		files{"s.yaml": strings.Replace(raceScenario, "problems == 0", findOptOut(t, out, `one seed: (\{.*?\})`), 1)}.Write(t, ".")
 		requireVerdict(t, codeOK, run+" --other-seeds 9")
 	})
 
@@ -199,16 +201,16 @@ func crossScenarios(t *testing.T) {
 		const lossy = "name: lossy\nduration: 30s\nworkload: {producerRate: 5}\nsystems: {a: {model: kafka, version: '4.4', producer: {acks: 1}}, b: {like: a}}\n"
 		const fault = "faults: [{at: 3s, duration: 15s, action: partition, selector: primary}]"
 		for _, checks := range []string{"{a: [lost > 0]}", "{all: [{check: lost > 0, seed: 99}]}"} {
-			files{"s.yaml": lossy + fault + "\nexpect: " + checks}.write(t, ".")
+			files{"s.yaml": lossy + fault + "\nexpect: " + checks}.Write(t, ".")
 			require.Contains(t, requireVerdict(t, codeFail, run), "b: problems == 0")
 		}
 
 		const vary = run + " --systems a --vary a.producer.acks=1,all"
-		files{"s.yaml": lossy + fault}.write(t, ".")
-		files{"s.yaml": lossy + fault + "\n" + findOptOut(t, requireVerdict(t, codeFail, vary), `case: (expect: \{.*?\]\})`)}.write(t, ".")
+		files{"s.yaml": lossy + fault}.Write(t, ".")
+		files{"s.yaml": lossy + fault + "\n" + findOptOut(t, requireVerdict(t, codeFail, vary), `case: (expect: \{.*?\]\})`)}.Write(t, ".")
 		requireVerdict(t, codeOK, vary)
 
-		files{"s.yaml": lossy + "cases: {calm: {}, cut: {" + fault + "}}"}.write(t, ".")
+		files{"s.yaml": lossy + "cases: {calm: {}, cut: {" + fault + "}}"}.Write(t, ".")
 		require.Contains(t, requireVerdict(t, codeFail, run), "expect: {b: [problems > 0]}")
 	})
 
@@ -216,27 +218,27 @@ func crossScenarios(t *testing.T) {
 		t.Chdir(t.TempDir())
 		// The loss truncates the former leader's log, so the second fault happens only with the seeds that lose.
 		const second = "  - {when: {event: truncated}, duration: 1s, action: pause, selector: replica}\n"
-		files{"s.yaml": strings.NewReplacer("20s", "40s", "expect:", second+"expect:", "problems == 0", "acked > 0").Replace(raceScenario)}.write(t, ".")
+		files{"s.yaml": strings.NewReplacer("20s", "40s", "expect:", second+"expect:", "problems == 0", "acked > 0").Replace(raceScenario)}.Write(t, ".")
 		requireVerdict(t, codeOK, run+" --seed 10")
 		require.Contains(t, requireVerdict(t, codeInvalid, run+" --seed 10 --other-seeds 9"), "INVALID with")
 	})
 
 	t.Run("what-if", func(t *testing.T) {
 		t.Chdir(t.TempDir())
-		files{"s.yaml": strings.NewReplacer("acks: 1", "acks: all", "kill", "partition").Replace(raceScenario)}.write(t, ".")
+		files{"s.yaml": strings.NewReplacer("acks: 1", "acks: all", "kill", "partition").Replace(raceScenario)}.Write(t, ".")
 		requireExit(t, codeFail, "run s.yaml -q --what-if kafka.producer.acks=1")
 		requireExit(t, codeOK, "run s.yaml -q --set kafka.producer.acks=1 --what-if kafka.producer.acks=all")
 	})
 
 	t.Run("no fault", func(t *testing.T) {
 		t.Chdir(t.TempDir())
-		files{"s.yaml": sparedScenario}.write(t, ".")
+		files{"s.yaml": sparedScenario}.Write(t, ".")
 		requireVerdict(t, codeOK, run+" --systems old")
 		requireVerdict(t, codeInvalid, run)
 		requireExit(t, codeInvalid, "sweep s.yaml -q --seeds 1 --systems new")
 		out := requireVerdict(t, codeInvalid, run+" --systems new")
 
-		files{"s.yaml": sparedScenario + findOptOut(t, out, `add (withoutFaults: \[.*?\])`)}.write(t, ".")
+		files{"s.yaml": sparedScenario + findOptOut(t, out, `add (withoutFaults: \[.*?\])`)}.Write(t, ".")
 		requireVerdict(t, codeOK, run)
 	})
 }
@@ -247,14 +249,14 @@ func crossComparisons(t *testing.T) {
 		require.Contains(t, requireVerdict(t, codeFail, line), heading)
 		_, out := runInProcess(line)
 		require.NotEmpty(t, acceptPrinted(t, out))
-		requireVerdict(t, codeOK, line+" --accept "+acceptedFile)
+		requireVerdict(t, codeOK, line+" --accept "+compare.DefaultAcceptFile)
 	}
 
 	for _, kind := range sampleKinds() {
 		t.Run(string(kind), func(t *testing.T) {
 			text := withoutExpectations(t, problemSources[kind][0], problemSources[kind][1])
 			t.Chdir(t.TempDir())
-			files{"s.yaml": text}.write(t, ".")
+			files{"s.yaml": text}.Write(t, ".")
 			requireExit(t, codeFail, "run s.yaml -q --advice off -f baseline -o new.json")
 
 			// A baseline of 0.7.0 passed beside the problem. Only a new problem fails a scenario without expectations.
@@ -272,28 +274,28 @@ func crossComparisons(t *testing.T) {
 	}
 
 	t.Run("unchanged", func(t *testing.T) {
-		t.Chdir(newRepository(t, files{"s.yaml": withoutExpectations(t, "three-losses", "commit-first")}))
+		t.Chdir(filetree.NewRepository(t, files{"s.yaml": withoutExpectations(t, "three-losses", "commit-first")}))
 		requireVerdict(t, codeOK, against)
 	})
 	t.Run("other seed", func(t *testing.T) {
-		t.Chdir(newRepository(t, files{"s.yaml": raceScenario}))
+		t.Chdir(filetree.NewRepository(t, files{"s.yaml": raceScenario}))
 		require.Contains(t, requireExit(t, codeFail, against), "problems == 0 was 1")
 	})
 	t.Run("no fault", func(t *testing.T) {
-		t.Chdir(newRepository(t, files{"s.yaml": sparedScenario}))
+		t.Chdir(filetree.NewRepository(t, files{"s.yaml": sparedScenario}))
 		require.Contains(t, requireVerdict(t, codeFail, against), "withoutFaults: [new]")
 	})
 	t.Run("allowed loss", func(t *testing.T) {
 		t.Chdir(t.TempDir())
-		files{"s.yaml": calmScenario}.write(t, ".")
+		files{"s.yaml": calmScenario}.Write(t, ".")
 		requireExit(t, codeOK, "run s.yaml -q -f baseline -o base.json")
 		requireExit(t, codeOK, "run s.yaml -q -f baseline -o new.json --set kafka.topic.unclean.leader.election.enable=true")
 		requireAcceptable(t, "compare --changed base.json new.json", "newly allows a loss")
 	})
 	t.Run("incomplete", func(t *testing.T) {
 		compose := "services:\n  kafka:\n    image: apache/kafka:3.9.0\n    environment: {KAFKA_LOG_RETENTION_MS: '${RETENTION:-604800000}'}\n"
-		t.Chdir(newRepository(t, files{"compose.yml": compose, ".env.production": "RETENTION=604800000\n"}))
-		files{".env.production": "RETENTION=1000\n"}.write(t, ".")
+		t.Chdir(filetree.NewRepository(t, files{"compose.yml": compose, ".env.production": "RETENTION=604800000\n"}))
+		files{".env.production": "RETENTION=1000\n"}.Write(t, ".")
 		requireAcceptable(t, against, "INCOMPLETE")
 	})
 }
@@ -318,7 +320,7 @@ func crossAudits(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Chdir(t.TempDir())
-			files{c.file: c.text}.write(t, ".")
+			files{c.file: c.text}.Write(t, ".")
 			line := "audit -q --rate 1 " + c.file + " " + c.flags
 			out := requireVerdict(t, codeFail, line)
 			require.Contains(t, out, c.finding)
@@ -329,7 +331,7 @@ func crossAudits(t *testing.T) {
 
 func crossCapacity(t *testing.T) {
 	t.Chdir(t.TempDir())
-	files{"s.yaml": "name: c\nduration: 10s\nnetwork: {bandwidth: 1Mbit}\nworkload: {producerRate: 500}\nsystems: {rabbitmq: {nodes: 1}}\n"}.write(t, ".")
+	files{"s.yaml": "name: c\nduration: 10s\nnetwork: {bandwidth: 1Mbit}\nworkload: {producerRate: 500}\nsystems: {rabbitmq: {nodes: 1}}\n"}.Write(t, ".")
 	const line = "capacity s.yaml -q"
 
 	out := requireVerdict(t, codeFail, line)

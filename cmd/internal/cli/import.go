@@ -3,10 +3,6 @@ package cli
 import (
 	"cmp"
 	"errors"
-	"io"
-	"io/fs"
-	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -14,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/cmd/internal/importer/inputs"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/outfile"
 	"github.com/mqsim/mqsim/internal/base/shell"
@@ -75,25 +72,28 @@ func (a *app) importFiles(args []string, file string, force bool, o *importOptio
 	if err != nil {
 		return err
 	}
-	opt, err := o.forImporter(args)
+	opt, err := o.confine(args)
 	if err != nil {
 		return err
 	}
 	opt.Open = files.Watch(opt.Open)
-	in, err := a.readForImport(args, opt)
+	in, err := a.readInputs(args, opt)
 	if err != nil {
 		return err
+	}
+	bugs := inputs.JoinCrashes(in.Crashes)
+	if bugs != nil && len(in.Clusters) == 0 {
+		return bugs
 	}
 	if err := files.Check(); err != nil {
 		return usage("%w", err)
 	}
-	inv := in.inventory
+	inv := in.Inventory
 	a.printNotes(inv)
-	page := inv.Scenario(in.named, a.wordsIn(file != ""))
+	page := inv.Scenario(in.Named, a.wordsIn(file != ""))
 	s, problems := page.Load(cmp.Or(file, "scenario"))
 	if len(problems) > 0 {
-		a.printProblems(problems)
-		return usage("%s in the files", problemCount(len(problems)))
+		return a.explainProblems(problems)
 	}
 	if len(s.Warnings) > 0 {
 		a.printWarnings(s.Warnings)
@@ -104,45 +104,42 @@ func (a *app) importFiles(args []string, file string, force bool, o *importOptio
 		}
 	}
 	if err := a.put(to, []byte(page.String())); err != nil || to.file == nil {
-		return cmp.Or(err, in.bugs)
+		return cmp.Or(err, bugs)
 	}
-	return cmp.Or(a.tell("%s: review the assumptions, then run it with 'mqsim run %s'\n", result.Plain(file), shell.File(file)), in.bugs)
+	return cmp.Or(a.tell("%s: review the assumptions, then run it with 'mqsim run %s'\n", result.Plain(file), shell.File(file)), bugs)
 }
 
-// imported is what the arguments of import describe.
-type imported struct {
-	inventory *importer.Inventory
-	named     []importer.File // after which the scenario is named
-	bugs      error           // of mqsim, which kept some deployments of a directory from being read
+// readInputs reads files, or one directory. It prints the problems of those that cannot be read.
+func (a *app) readInputs(args []string, opt importer.Options) (inputs.Given, error) {
+	given, err := inputs.Read(args, opt)
+	a.printWarnings(given.Warnings)
+	if len(given.Problems) > 0 {
+		a.printProblems(given.Problems)
+	}
+	return given, err
 }
 
-// readForImport reads files, or one directory as audit does.
-func (a *app) readForImport(args []string, opt importer.Options) (imported, error) {
-	i := slices.IndexFunc(args, isDirectory)
-	if i < 0 {
-		inv, files, err := a.inventory(args, opt)
-		return imported{inventory: inv, named: files}, err
+// explainProblems prints the problems of files, if the error has any, and returns their count in its place.
+func (a *app) explainProblems(err error) error {
+	problems, found := errors.AsType[scenarios.Problems](err)
+	if !found {
+		return err
 	}
-	if len(args) > 1 {
-		return imported{}, directoryAmongFiles(args[i])
-	}
-	found, err := a.deploymentsBelow(args[0], opt)
+	a.printProblems(problems)
+	return inputs.RefuseProblems(problems)
+}
+
+// confine is forImporter, with access to the files that the named ones may refer to.
+func (o *importOptions) confine(args []string) (importer.Options, error) {
+	opt, err := o.forImporter()
 	if err != nil {
-		return imported{}, err
+		return opt, err
 	}
-	dir, err := filepath.Abs(args[0])
-	in := imported{inventory: &found.Inventory, named: []importer.File{{Name: dir}}}
-	for _, crash := range found.Crashes {
-		in.bugs = errors.Join(in.bugs, crash.Err)
-	}
-	if len(found.Clusters) == 0 {
-		return in, in.bugs
-	}
-	return in, err
+	return inputs.Confine(opt, args, o.roots)
 }
 
-// forImporter checks the flags, and confines what the named files can refer to.
-func (o *importOptions) forImporter(args []string) (opt importer.Options, err error) {
+// forImporter checks the flags.
+func (o *importOptions) forImporter() (opt importer.Options, err error) {
 	if o.nodes < 0 || o.nodes > 100 {
 		return opt, usage("--nodes %d: must be from 1 to 100", o.nodes)
 	}
@@ -152,34 +149,7 @@ func (o *importOptions) forImporter(args []string) (opt importer.Options, err er
 	if chart, _, _ := strings.Cut(o.chart, "@"); chart != "" && !slices.Contains(importer.Charts(), chart) {
 		return opt, usage("--chart %s: must be one of %s", o.chart, strings.Join(importer.Charts(), ", "))
 	}
-	root, err := newFileRoot(args, o.roots)
-	if err != nil {
-		return opt, err
-	}
-	return importer.Options{Nodes: o.nodes, Version: o.version, Chart: o.chart,
-		Profiles: o.profiles, Open: root.read, List: root.list, Executable: root.executable}, nil
-}
-
-// inventory reads configuration files. If they have problems, it prints those and all warnings.
-func (a *app) inventory(args []string, opt importer.Options) (*importer.Inventory, []importer.File, error) {
-	var files []importer.File
-	for _, name := range args {
-		f, err := readInput(name)
-		if err != nil {
-			return nil, nil, usage("%w", err)
-		}
-		files = append(files, f)
-	}
-	inv, err := importer.Read(files, opt)
-	if problems, ok := errors.AsType[scenarios.Problems](err); ok {
-		a.printWarnings(inv.Warnings)
-		a.printProblems(problems)
-		if inv.NoBroker {
-			return nil, nil, usage("no broker was found in the files")
-		}
-		return nil, nil, usage("%s in the files", problemCount(len(problems)))
-	}
-	return inv, files, err
+	return importer.Options{Nodes: o.nodes, Version: o.version, Chart: o.chart, Profiles: o.profiles}, nil
 }
 
 // maxPartitionWarnings is how many partitions that are offline, or lack a replica, get a warning of their own.
@@ -205,51 +175,4 @@ func (a *app) printNotes(inv *importer.Inventory) {
 	if inv.Idle > 0 {
 		a.log("%s", i18n.Pluralf(inv.Idle, "%d setting was left out because it does not affect the simulation", "%d settings were left out because they do not affect the simulation", inv.Idle))
 	}
-}
-
-// maxConfig is more than any configuration has; definitions of thousands of queues are a few megabytes.
-const maxConfig = 64 << 20
-
-// readConfig reads a file that the command line names, if it is a plain file of a usual size.
-func readConfig(name string) ([]byte, error) {
-	info, err := os.Stat(name)
-	switch {
-	case err != nil:
-		return nil, err
-	case info.IsDir():
-		return nil, i18n.Errorf("%s is a directory; specify the files in it", name)
-	case !info.Mode().IsRegular():
-		return nil, &fs.PathError{Op: "read", Path: name, Err: i18n.Errorf("not a regular file")}
-	case info.Size() > maxConfig:
-		return nil, i18n.Errorf("%s is %d MB, which is too large for a configuration file", name, info.Size()>>20)
-	}
-	return os.ReadFile(name)
-}
-
-// readInput reads a file that the command line names. Unlike one that a file names, it can be a pipe.
-func readInput(name string) (importer.File, error) {
-	f, in := importer.File{Name: name}, os.Stdin
-	if info, err := os.Stat(name); name == "-" {
-		f.Name = "standard input"
-	} else if err != nil || info.Mode().IsRegular() || info.IsDir() {
-		f.Data, err = readConfig(name)
-		return f, err
-	} else {
-		if in, err = os.Open(name); err != nil {
-			return f, err
-		}
-		defer func() { _ = in.Close() }()
-	}
-	var err error
-	f.Data, err = readLimited(in, f.Name)
-	return f, err
-}
-
-// readLimited reads a file of at most maxConfig bytes.
-func readLimited(in io.Reader, name string) ([]byte, error) {
-	data, err := io.ReadAll(io.LimitReader(in, maxConfig+1))
-	if len(data) > maxConfig {
-		return nil, i18n.Errorf("%s has more than %d MB, which is too large for a configuration file", name, maxConfig>>20)
-	}
-	return data, err
 }

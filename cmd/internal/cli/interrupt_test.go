@@ -13,6 +13,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/filetree"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
@@ -26,7 +27,7 @@ systems:
 // A signal ends any command soon, with what is known by then; a report that is complete is not replaced by one that is not.
 func TestSignalsEndCommands(t *testing.T) {
 	testflag.Long(t)
-	t.Chdir(newRepository(t, nil))
+	t.Chdir(filetree.NewRepository(t, nil))
 	require.NoError(t, os.WriteFile("endless.yaml", []byte(endless), 0o600))
 	require.NoError(t, os.WriteFile("old.json", []byte(`{"schema": "mqsim.result/v1", "results": []}`), 0o600))
 

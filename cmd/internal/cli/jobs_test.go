@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 	"gopkg.in/yaml.v3"
 
+	"github.com/mqsim/mqsim/internal/testutil/filetree"
 	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
@@ -76,7 +77,7 @@ func TestJobs(t *testing.T) {
 			j, err := readJob(filepath.Join(repo.Path("docs/ci"), c.job), c.pipeline == "main", true)
 			require.NoError(t, err)
 			dir, env := c.checkOut(t, j.depth)
-			require.Equal(t, strconv.FormatBool(j.depth > 0), runGit(t, dir, "rev-parse", "--is-shallow-repository"))
+			require.Equal(t, strconv.FormatBool(j.depth > 0), filetree.Git(t, dir, "rev-parse", "--is-shallow-repository"))
 
 			runJob := func(code int) string {
 				shell := exec.Command("sh", "-c", j.script)
@@ -87,7 +88,7 @@ func TestJobs(t *testing.T) {
 			}
 			require.Regexp(t, c.output, runJob(c.code))
 			if c.accepted != "" {
-				files{"mqsim-accepted.txt": c.accepted}.write(t, dir)
+				files{"mqsim-accepted.txt": c.accepted}.Write(t, dir)
 				runJob(0)
 			}
 
@@ -103,22 +104,22 @@ func TestJobs(t *testing.T) {
 // checkOut returns the clone and the variables that the job's service would give it.
 func (c jobCase) checkOut(t *testing.T, depth int) (dir string, env []string) {
 	t.Helper()
-	origin, dir := newRepository(t, nil), t.TempDir()
+	origin, dir := filetree.NewRepository(t, nil), t.TempDir()
 	commit := func(side string) string {
-		runGit(t, origin, "rm", "-q", "-r", "--ignore-unmatch", ".")
+		filetree.Git(t, origin, "rm", "-q", "-r", "--ignore-unmatch", ".")
 		to := origin
 		if c.files == "" {
 			to = filepath.Join(origin, "scenarios")
 		}
 		require.NoError(t, os.CopyFS(to, os.DirFS(filepath.Join("testdata/gate", c.name, side))))
 		slowDown(t, to)
-		return commitAll(t, origin)
+		return filetree.CommitAll(t, origin)
 	}
 
 	// The target branch ends with the same change, so a job that compares with its tip finds nothing.
 	base, tip := commit("before"), commit("after")
-	head := runGit(t, origin, "commit-tree", "-m", "change", "-p", base, tip+"^{tree}")
-	merge := runGit(t, origin, "commit-tree", "-m", "merge", "-p", base, "-p", head, tip+"^{tree}")
+	head := filetree.Git(t, origin, "commit-tree", "-m", "change", "-p", base, tip+"^{tree}")
+	merge := filetree.Git(t, origin, "commit-tree", "-m", "merge", "-p", base, "-p", head, tip+"^{tree}")
 	env = []string{"GITHUB_ACTIONS=", "CI_DEFAULT_BRANCH=main", "CI_COMMIT_BRANCH=", "CI_MERGE_REQUEST_TARGET_BRANCH_NAME=",
 		"CI_MERGE_REQUEST_TARGET_BRANCH_SHA=", "CI_MERGE_REQUEST_DIFF_BASE_SHA="}
 	if c.pipeline != "" && c.pipeline != "main" {
@@ -126,7 +127,7 @@ func (c jobCase) checkOut(t *testing.T, depth int) (dir string, env []string) {
 	}
 	switch c.pipeline {
 	case "merged": // the branch began before the target had the cluster
-		env = append(env, "CI_MERGE_REQUEST_TARGET_BRANCH_SHA="+base, "CI_MERGE_REQUEST_DIFF_BASE_SHA="+runGit(t, origin, "rev-parse", base+"^"))
+		env = append(env, "CI_MERGE_REQUEST_TARGET_BRANCH_SHA="+base, "CI_MERGE_REQUEST_DIFF_BASE_SHA="+filetree.Git(t, origin, "rev-parse", base+"^"))
 	case "fork": // origin is the fork, and the change is on its own main
 		head = tip
 	case "main":
@@ -140,12 +141,12 @@ func (c jobCase) checkOut(t *testing.T, depth int) (dir string, env []string) {
 		head = merge
 	}
 
-	runGit(t, origin, "branch", "request", head)
+	filetree.Git(t, origin, "branch", "request", head)
 	clone := []string{"clone", "-q", "--single-branch", "--branch=request", "file://" + origin, "."}
 	if depth > 0 {
 		clone = append(clone, "--depth="+strconv.Itoa(depth))
 	}
-	runGit(t, dir, clone...)
+	filetree.Git(t, dir, clone...)
 
 	// GitLab's cache. The program that runs is the one earlier on the PATH.
 	require.NoError(t, os.Mkdir(filepath.Join(dir, ".mqsim"), 0o755))
@@ -170,7 +171,7 @@ func slowDown(t *testing.T, dir string) {
 	for _, name := range append(top, below...) {
 		text, err := os.ReadFile(name)
 		require.NoError(t, err)
-		files{filepath.Base(name): slowCPUs.Replace(string(text))}.write(t, filepath.Dir(name))
+		files{filepath.Base(name): slowCPUs.Replace(string(text))}.Write(t, filepath.Dir(name))
 	}
 
 	// The settings of a RocketMQ broker cannot name its hardware.
@@ -181,7 +182,7 @@ func slowDown(t *testing.T, dir string) {
 			"volumes: ['./%[1]s.conf:/b.conf', './%[1]s:/home/rocketmq/store']}\n", strings.TrimSuffix(filepath.Base(name), ".conf"))
 	}
 	if services != "" {
-		files{"compose.yml": "services:\n" + services}.write(t, dir)
+		files{"compose.yml": "services:\n" + services}.Write(t, dir)
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/filetree"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
@@ -89,7 +90,7 @@ func TestOversizedValuesAreRefused(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
 			defer cancel()
 			cmd := exec.CommandContext(ctx, "sh", "-c", "ulimit -v 3000000 && exec mqsim import --lang en main.*")
-			cmd.Dir = writeTree(t, files)
+			cmd.Dir = filetree.New(t, files)
 			out, err := cmd.CombinedOutput()
 			start := string(out[:min(len(out), 500)])
 			require.EqualError(t, err, "exit status 2", start)
@@ -117,7 +118,7 @@ func TestDenseFilesAreRefused(t *testing.T) {
 	} {
 		t.Run(place, func(t *testing.T) {
 			cmd := exec.CommandContext(t.Context(), "sh", "-c", "ulimit -v 4000000 && ulimit -t 20 && exec mqsim import --lang en main.*")
-			cmd.Dir = writeTree(t, files)
+			cmd.Dir = filetree.New(t, files)
 			out, err := cmd.CombinedOutput()
 			start := string(out[:min(len(out), 1000)])
 			require.EqualError(t, err, "exit status 2", start)

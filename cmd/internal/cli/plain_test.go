@@ -70,7 +70,7 @@ func TestTheNameOfAFileStaysText(t *testing.T) {
 	files{
 		name + ".yaml":       "{name: x, duration: 1s, workload: {producerRate: 10}, systems: {kafka: {version: '4.1'}}, expect: {all: [lost == 1]}}",
 		name + ".properties": "broker.id=1\nlog.dirs=/d\nzookeeper.connect=a:2181\n",
-	}.write(t, ".")
+	}.Write(t, ".")
 
 	for _, command := range []string{
 		"validate NAME.yaml", "new NAME-new.yaml", "import NAME.properties --nodes 3 --version 3.6 -o NAME-imported.yaml",

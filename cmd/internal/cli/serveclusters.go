@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/pflag"
 
+	"github.com/mqsim/mqsim/cmd/internal/importer/inputs"
 	"github.com/mqsim/mqsim/internal/base/credential"
 	"github.com/mqsim/mqsim/internal/base/shell"
 	"github.com/mqsim/mqsim/serve"
@@ -23,7 +24,7 @@ func (a *app) served(args []string, o *serveOptions) ([]serve.Options, error) {
 	common := serve.Options{Users: users, VHosts: o.vhosts, Set: o.sets, Topics: o.topics, Seed: o.seed, IP: o.listen, Port: o.port, Lang: a.errLang,
 		MaxBytes: int64(o.memory) << 20, AllowLoss: o.allowLoss}
 	if o.defined != "" {
-		f, err := readInput(o.defined)
+		f, err := inputs.ReadFile(o.defined)
 		if err != nil {
 			return nil, usage("--definitions: %w", err)
 		}

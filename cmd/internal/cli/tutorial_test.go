@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/filetree"
 	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
@@ -69,7 +70,7 @@ func TestTutorialsAgree(t *testing.T) {
 // A reader who follows the tutorial in an empty folder gets the exit codes and the reports that it shows.
 func TestTutorialWorks(t *testing.T) {
 	docs := repo.Path("docs")
-	requireGit(t)
+	filetree.RequireGit(t)
 	t.Chdir(t.TempDir())
 
 	reader := tutorialReader{docs: docs, claims: tutorialClaims}
@@ -133,7 +134,7 @@ func (r *tutorialReader) runLine(t *testing.T, line string) {
 	words := splitCommand(lineComment.ReplaceAllString(line, ""))
 	switch words[0] {
 	case "git":
-		runGit(t, ".", words[1:]...)
+		filetree.Git(t, ".", words[1:]...)
 	case "cd":
 		t.Chdir(words[1])
 	case "mkdir":

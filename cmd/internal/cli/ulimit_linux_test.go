@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/filetree"
 )
 
 // runLimited runs mqsim in a directory under the options of ulimit, and returns its exit code and all that it prints.
@@ -28,7 +30,7 @@ func TestAFullDataDirectoryEndsTheRun(t *testing.T) {
 	for _, system := range []string{
 		`kafka: {version: "4.1", broker: {log.index.size.max.bytes: 4096}}`, `rocketmq: {version: "5.3"}`, `rabbitmq: {version: "3.12"}`,
 	} {
-		dir := writeTree(t, map[string]string{"s.yaml": "{name: s, duration: 5s, workload: {producerRate: 400, partitionsPerTopic: 1}, systems: {" + system + "}}"})
+		dir := filetree.New(t, filetree.Files{"s.yaml": "{name: s, duration: 5s, workload: {producerRate: 400, partitionsPerTopic: 1}, systems: {" + system + "}}"})
 		for _, blocks := range []int{0, 1, 64, 1024} {
 			code, out := runLimited(t, dir, fmt.Sprint("-f ", blocks), "run s.yaml -q --data-dir disks")
 			require.Equal(t, codeInvalid, code, "%s, %d blocks: %s", system, blocks, out)
@@ -41,7 +43,7 @@ func TestAFullDataDirectoryEndsTheRun(t *testing.T) {
 
 func TestARunThatExceedsAMemoryLimitIsRefused(t *testing.T) {
 	t.Setenv("GOMAXPROCS", "2") // with cgo, each thread takes 72 MiB of addresses
-	dir := writeTree(t, map[string]string{
+	dir := filetree.New(t, map[string]string{
 		"large.yaml": `{name: large, duration: 10m, hardware: nvme, workload: {producerRate: 10000}, systems: {kafka: {version: "4.1"}}}`,
 		"small.yaml": `{name: small, duration: 2s, workload: {producerRate: 100}, systems: {kafka: {version: "4.1"}, rocketmq: {version: "5.3"}}}`,
 	})

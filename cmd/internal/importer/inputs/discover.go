@@ -1,4 +1,5 @@
-// Package inputs finds the deployments of brokers in a directory.
+// Package inputs reads what a command names: files, the systems of a scenario, or the deployments of brokers in a directory
+// (arguments.go, systems.go). It confines the further files that those can refer to (root.go).
 //
 // The importer reads the files of one deployment together, whereas a repository often has several: one for development
 // and one for production, say. This package groups the files by their format (formats.go, walk.go) and reads each group
@@ -29,8 +30,8 @@ var (
 	settingsFile = lazyregexp.New(`\.(properties|conf|config|cfg)$`)
 )
 
-// Limit is the most clusters that are worth finding, because the audit of each takes seconds. The search ends soon after it.
-const Limit = 20
+// maxClusters is the most clusters that are worth finding, because the audit of each takes seconds. The search ends soon after it.
+const maxClusters = 20
 
 // deployment is a group of files that are read together.
 type deployment struct {
@@ -148,7 +149,7 @@ func (s *search) readCandidates() (found []*deployment) {
 		case len(d.files) == 0 || !relevant || !s.read(d):
 		case slices.ContainsFunc(d.Clusters, hasServers):
 			found = append(found, d)
-			if len(found) > Limit {
+			if len(found) > maxClusters {
 				return found
 			}
 		default:

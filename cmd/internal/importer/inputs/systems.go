@@ -1,4 +1,4 @@
-package cli
+package inputs
 
 import (
 	"slices"
@@ -10,15 +10,16 @@ import (
 	"github.com/mqsim/mqsim/scenarios"
 )
 
-func clustersOfScenario(s *scenarios.Scenario) (clusters []*importer.Cluster) {
+// ClustersOf returns a cluster for each system of a scenario.
+func ClustersOf(s *scenarios.Scenario) (clusters []*importer.Cluster) {
 	for _, sys := range s.Systems {
-		clusters = append(clusters, clusterOfScenario(s, sys))
+		clusters = append(clusters, ClusterOf(s, sys))
 	}
 	return clusters
 }
 
-// clusterOfScenario returns the cluster of a scenario's system, with the places of its settings.
-func clusterOfScenario(sc *scenarios.Scenario, sys *scenarios.System) *importer.Cluster {
+// ClusterOf returns the cluster of a scenario's system, with the places of its settings.
+func ClusterOf(sc *scenarios.Scenario, sys *scenarios.System) *importer.Cluster {
 	place := func(p models.Pos) importer.Place { return importer.Place{File: sc.File, Line: p.Line, Col: p.Col} }
 	locate := func(values []importer.Value, lists ...models.Settings) {
 		for _, entry := range slices.Concat(lists...) {

@@ -1,79 +1,29 @@
-package cli
+package compare
 
 import (
 	"io/fs"
-	"os"
-	"os/exec"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/cmd/internal/compare/git"
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/base/outfile"
+	"github.com/mqsim/mqsim/internal/testutil/filetree"
 	"github.com/mqsim/mqsim/models"
 )
 
-func runGit(t *testing.T, dir string, args ...string) string {
-	t.Helper()
-	c := exec.Command("git", append([]string{"-c", "user.name=x", "-c", "user.email=x@example.com", "-c", "protocol.file.allow=always"}, args...)...)
-	c.Dir, c.Env = dir, append(os.Environ(), "GIT_CONFIG_GLOBAL="+os.DevNull)
-	out, err := c.CombinedOutput()
-	require.NoError(t, err, "%s", out)
-	return strings.TrimSpace(string(out))
-}
-
-// files are the texts of files by their paths. "-> TARGET" is a symbolic link, and "" removes a file.
-type files map[string]string
-
-func (f files) write(t *testing.T, dir string) {
-	t.Helper()
-	for name, text := range f {
-		name = filepath.Join(dir, name)
-		require.NoError(t, os.RemoveAll(name))
-		require.NoError(t, os.MkdirAll(filepath.Dir(name), 0o755))
-		if target, isLink := strings.CutPrefix(text, "-> "); isLink {
-			require.NoError(t, os.Symlink(target, name))
-		} else if text != "" {
-			require.NoError(t, os.WriteFile(name, []byte(text), 0o755))
-		}
-	}
-}
-
-func commitAll(t *testing.T, dir string) string {
-	t.Helper()
-	runGit(t, dir, "add", "-A")
-	runGit(t, dir, "commit", "-q", "--allow-empty", "-m", "x")
-	return runGit(t, dir, "rev-parse", "HEAD")
-}
-
-func requireGit(t *testing.T) {
-	t.Helper()
-	if _, err := exec.LookPath("git"); err != nil || runtime.GOOS == "windows" {
-		t.Skip("it needs git, a shell and symbolic links")
-	}
-}
-
-func newRepository(t *testing.T, content files) string {
-	t.Helper()
-	requireGit(t)
-
-	dir := t.TempDir()
-	runGit(t, dir, "init", "-q", "-b", "main")
-	content.write(t, dir)
-	commitAll(t, dir)
-	return dir
-}
+type files = filetree.Files
 
 // readAgainstHead reads both sides in the working directory.
 func readAgainstHead(t *testing.T, paths ...string) (base, now *side, _ error) {
 	t.Helper()
-	tree, err := git.Open(t.Context(), "HEAD")
-	require.NoError(t, err)
-	return (&app{engine: realEngine{}}).readSides(tree, paths, &compareOptions{against: "HEAD", files: &outfile.Plan{}})
+	ch, err := Read(t.Context(), Options{Rules: Rules{Files: &outfile.Plan{}}, Revision: "HEAD", Paths: paths})
+	if err != nil {
+		return nil, nil, err
+	}
+	return ch.base, ch.now, nil
 }
 
 // listRetentions returns the setting that the cases vary, for each cluster, with its file.
@@ -104,7 +54,7 @@ spec:
 `
 )
 
-func TestAgainstReadsBothSides(t *testing.T) {
+func TestReadFindsBothSides(t *testing.T) {
 	for _, c := range []struct {
 		name            string
 		before, after   files
@@ -151,10 +101,10 @@ func TestAgainstReadsBothSides(t *testing.T) {
 			wantBase: "old/server.properties 1", wants: "new/server.properties 2"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			dir := newRepository(t, c.before)
-			c.after.write(t, dir)
+			dir := filetree.NewRepository(t, c.before)
+			c.after.Write(t, dir)
 			if c.staged {
-				runGit(t, dir, "add", "-A")
+				filetree.Git(t, dir, "add", "-A")
 			}
 			t.Chdir(filepath.Join(dir, c.from))
 
@@ -167,12 +117,12 @@ func TestAgainstReadsBothSides(t *testing.T) {
 	}
 }
 
-func TestAgainstReadsTheEarlierCommitOfASubmodule(t *testing.T) {
-	module, dir := newRepository(t, files{"server.properties": someBroker + "1"}), newRepository(t, nil)
-	runGit(t, dir, "submodule", "-q", "add", module, "kafka")
-	commitAll(t, dir)
-	files{"kafka/server.properties": someBroker + "2"}.write(t, dir)
-	commitAll(t, filepath.Join(dir, "kafka"))
+func TestReadFindsTheEarlierCommitOfASubmodule(t *testing.T) {
+	module, dir := filetree.NewRepository(t, files{"server.properties": someBroker + "1"}), filetree.NewRepository(t, nil)
+	filetree.Git(t, dir, "submodule", "-q", "add", module, "kafka")
+	filetree.CommitAll(t, dir)
+	files{"kafka/server.properties": someBroker + "2"}.Write(t, dir)
+	filetree.CommitAll(t, filepath.Join(dir, "kafka"))
 	t.Chdir(dir)
 
 	base, _, err := readAgainstHead(t, ".")
@@ -181,24 +131,16 @@ func TestAgainstReadsTheEarlierCommitOfASubmodule(t *testing.T) {
 }
 
 // Content that the clone lacks and cannot get is an error, and not a base that the change has repaired.
-func TestAgainstFailsInAPartialClone(t *testing.T) {
-	origin, dir := newRepository(t, files{"server.properties": someBroker + "1"}), t.TempDir()
-	runGit(t, origin, "config", "uploadpack.allowFilter", "true")
-	runGit(t, dir, "clone", "-q", "--no-checkout", "--filter=blob:none", "file://"+origin, ".")
-	runGit(t, dir, "remote", "set-url", "origin", filepath.Join(dir, "nowhere")) // so that git cannot fetch it
-	files{"server.properties": someBroker + "2"}.write(t, dir)
+func TestReadFailsInAPartialClone(t *testing.T) {
+	origin, dir := filetree.NewRepository(t, files{"server.properties": someBroker + "1"}), t.TempDir()
+	filetree.Git(t, origin, "config", "uploadpack.allowFilter", "true")
+	filetree.Git(t, dir, "clone", "-q", "--no-checkout", "--filter=blob:none", "file://"+origin, ".")
+	filetree.Git(t, dir, "remote", "set-url", "origin", filepath.Join(dir, "nowhere")) // so that git cannot fetch it
+	files{"server.properties": someBroker + "2"}.Write(t, dir)
 	t.Chdir(dir)
 
 	_, _, err := readAgainstHead(t, "server.properties")
 	require.ErrorContains(t, err, "this clone lacks the content of server.properties")
-}
-
-func TestAgainstNeedsGit(t *testing.T) {
-	t.Setenv("PATH", t.TempDir())
-	var out strings.Builder
-	code := run(realEngine{}, []string{"compare", "--against", "main", "."}, streams{out: &out, err: &out, env: func(string) string { return "" }})
-	require.Equal(t, codeUsage, code)
-	require.Contains(t, out.String(), "git was not found; install it")
 }
 
 // listState returns the time and size of everything below a directory.
@@ -215,13 +157,13 @@ func listState(t *testing.T, dir string) map[string][2]int64 {
 }
 
 // Each program that git must not run leaves a file, and a refresh would rewrite the index. It runs only the filters of a checkout.
-func TestAgainstChangesNothing(t *testing.T) {
-	dir := newRepository(t, files{"old.properties": someBroker + "1", "notes": "x", ".gitattributes": "* filter=mark diff=mark\n"})
-	runGit(t, dir, "mv", "old.properties", "new.properties")
+func TestReadChangesNothing(t *testing.T) {
+	dir := filetree.NewRepository(t, files{"old.properties": someBroker + "1", "notes": "x", ".gitattributes": "* filter=mark diff=mark\n"})
+	filetree.Git(t, dir, "mv", "old.properties", "new.properties")
 	mark := "#!/bin/sh\ntouch " + filepath.Join(dir, "ran") + "\n"
-	files{"notes": "x", "tmp/keep": "x", ".git/mark": mark, ".git/hooks/post-index-change": mark, ".git/hooks/post-checkout": mark}.write(t, dir)
+	files{"notes": "x", "tmp/keep": "x", ".git/mark": mark, ".git/hooks/post-index-change": mark, ".git/hooks/post-checkout": mark}.Write(t, dir)
 	for _, key := range []string{"core.fsmonitor", "filter.mark.clean", "diff.mark.textconv"} {
-		runGit(t, dir, "config", key, filepath.Join(dir, ".git/mark"))
+		filetree.Git(t, dir, "config", key, filepath.Join(dir, ".git/mark"))
 	}
 	t.Chdir(dir)
 	t.Setenv("TMPDIR", filepath.Join(dir, "tmp"))

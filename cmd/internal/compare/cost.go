@@ -1,4 +1,4 @@
-package cli
+package compare
 
 import (
 	"context"
@@ -10,6 +10,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/audit"
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/cmd/internal/importer/inputs"
 	"github.com/mqsim/mqsim/gate"
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/models"
@@ -156,12 +157,12 @@ func (s *safety) exceeds(other *safety) bool {
 
 // examine simulates the failures of a variant of a cluster. It returns nil if that is no valid cluster.
 func (m *rateMeter) examine(ctx context.Context, original *importer.Cluster, s steady) (*safety, error) {
-	c := clusterOfScenario(s.scenario, s.scenario.System(s.name))
+	c := inputs.ClusterOf(s.scenario, s.scenario.System(s.name))
 	if original.Scenario == "" && len(original.Together) > 0 { // a scenario does not say which servers share a machine
 		c.Together = original.Together
 	}
 
-	opt := m.options.forAudit(importer.Options{})
+	opt := m.opt.Audit
 	opt.Extent, opt.Acks = auditrecord.Unfixed, ""
 	r, err := audit.Run(ctx, []*importer.Cluster{c}, opt)
 	if _, isInvalid := errors.AsType[scenarios.Problems](err); isInvalid {
@@ -179,8 +180,9 @@ func (m *rateMeter) examine(ctx context.Context, original *importer.Cluster, s s
 	if len(problems) > 0 {
 		return nil, nil
 	}
-	run := runner.Options{Scenarios: list, Systems: []string{s.name}, Jobs: m.options.jobs, OtherSeeds: runner.AffordableSeeds}
-	if out.runs, _, err = m.execute(ctx, run, &runOptions{quiet: m.options.quiet}, nil); err != nil {
+	run := runner.Options{Scenarios: list, Systems: []string{s.name}, Jobs: m.opt.Audit.Jobs, OtherSeeds: runner.AffordableSeeds}
+	out.runs, err = m.opt.Simulate(ctx, run, false)
+	if err != nil {
 		return nil, err
 	}
 	return out, nil

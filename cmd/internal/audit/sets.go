@@ -1,10 +1,11 @@
-package cli
+package audit
 
 import (
 	"errors"
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/advice/spelling"
 	"github.com/mqsim/mqsim/internal/base/i18n"
@@ -14,11 +15,11 @@ import (
 // clientSet matches a --set of an audit. As in run, it begins with a system, which can also be a broker or *.
 var clientSet = lazyregexp.New(`^(.+?)\.((?:producer|consumer)\.[^=]+=.*\S.*)$`)
 
-// applySets gives the settings of --set to the clients of the clusters. Each has to apply to at least one cluster.
-func applySets(clusters []*importer.Cluster, sets []string) (all error) {
+// ApplySets gives the settings of --set to the clients of the clusters. Each has to apply to at least one cluster.
+func ApplySets(clusters []*importer.Cluster, sets []string) (all error) {
 	for _, set := range sets {
 		if why := applySet(clusters, set); !why.IsZero() {
-			all = errors.Join(all, usage("--set %s: %s", set, why))
+			all = errors.Join(all, exit.Errorf(exit.Usage, "--set %s: %s", set, why))
 		}
 	}
 	return all

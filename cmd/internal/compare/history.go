@@ -1,4 +1,4 @@
-package cli
+package compare
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/auditrecord"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -37,27 +38,27 @@ func writeHistory(w io.Writer, entries []tracked) error {
 }
 
 // track returns the entries of those histories that an output asks for.
-func (m *rateMeter) track(ctx context.Context, sinks []sink, clusters []*gatedCluster, now *side, runs *result.File) (map[string][]tracked, error) {
+func (m *rateMeter) track(ctx context.Context, clusters []*gatedCluster, runs *result.File) (map[string][]tracked, error) {
 	history := map[string][]tracked{}
-	for _, s := range sinks {
-		if _, isDone := history[s.format]; isDone || (s.format != failureHistory && s.format != rateHistory) {
+	for _, format := range []string{failureHistory, rateHistory} {
+		if !slices.Contains(m.opt.Formats, format) {
 			continue
 		}
 
-		history[s.format] = nil
+		history[format] = nil
 		for _, c := range clusters {
 			var entries []tracked
 			var err error
-			if s.format == rateHistory {
-				entries, err = m.trackRates(ctx, c, now)
+			if format == rateHistory {
+				entries, err = m.trackRates(ctx, c)
 			} else {
-				entries, err = m.trackFailures(ctx, c, now)
-				entries = append(entries, trackRuns(c, now, runs)...)
+				entries, err = m.trackFailures(ctx, c)
+				entries = append(entries, trackRuns(c, m.now, runs)...)
 			}
 			if err != nil {
 				return nil, err
 			}
-			history[s.format] = append(history[s.format], entries...)
+			history[format] = append(history[format], entries...)
 		}
 	}
 	return history, nil
@@ -79,14 +80,14 @@ func (c *gatedCluster) trackFigure(situation, metric string, mean result.Number)
 	return entry
 }
 
-func (m *rateMeter) trackRates(ctx context.Context, c *gatedCluster, now *side) (entries []tracked, _ error) {
-	s, _ := now.loadSteady(c.Cluster, c.Cluster)
+func (m *rateMeter) trackRates(ctx context.Context, c *gatedCluster) (entries []tracked, _ error) {
+	s, _ := m.now.loadSteady(c.Cluster, c.Cluster)
 	rates, _, err := m.measure(ctx, c.audit.Name, s)
 	if err != nil {
 		return nil, err
 	}
 	if rates[0] == nil {
-		m.note("%s has no sustainable rate to record", c.audit.Name)
+		m.notes = append(m.notes, i18n.Textf("%s has no sustainable rate to record", c.audit.Name))
 		return nil, nil
 	}
 
@@ -97,10 +98,8 @@ func (m *rateMeter) trackRates(ctx context.Context, c *gatedCluster, now *side) 
 	return entries, nil
 }
 
-func (m *rateMeter) trackFailures(ctx context.Context, c *gatedCluster, now *side) (entries []tracked, _ error) {
-	opt := m.options.forAudit(now.reading)
-	opt.Extent = auditrecord.Tracked
-	r, err := m.runAudit(ctx, []*importer.Cluster{c.Cluster}, opt, m.options.quiet)
+func (m *rateMeter) trackFailures(ctx context.Context, c *gatedCluster) (entries []tracked, _ error) {
+	r, err := m.runAudit(ctx, m.now, []*importer.Cluster{c.Cluster}, auditrecord.Tracked)
 	if err != nil {
 		return nil, err
 	}

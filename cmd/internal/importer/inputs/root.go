@@ -1,4 +1,4 @@
-package cli
+package inputs
 
 import (
 	"io/fs"
@@ -21,6 +21,18 @@ type fileRoot struct {
 	named   map[string]bool // the files on the command line, apart from the targets of links in a repository
 }
 
+// Confine returns the options with access only to the files in the root of the named ones, widened by the extra folders.
+func Confine(opt importer.Options, names, extra []string) (importer.Options, error) {
+	root, err := newFileRoot(names, extra)
+	if err != nil {
+		return opt, err
+	}
+	opt.Open = root.read
+	opt.List = root.list
+	opt.Executable = root.executable
+	return opt, nil
+}
+
 // newFileRoot returns the root of the named files, widened by the extra folders. Each file or directory adds its repository or, without
 // one, its folder. If no file has a repository, the working directory is added too.
 func newFileRoot(names, extra []string) (*fileRoot, error) {
@@ -31,7 +43,7 @@ func newFileRoot(names, extra []string) (*fileRoot, error) {
 	for _, dir := range extra {
 		resolved, info, err := r.resolve(dir)
 		if err != nil || !info.IsDir() || dir == "" {
-			return nil, usage("--root %s: not a directory", dir)
+			return nil, refuse("--root %s: not a directory", dir)
 		}
 		r.folders = append(r.folders, resolved)
 	}

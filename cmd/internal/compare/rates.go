@@ -1,4 +1,4 @@
-package cli
+package compare
 
 import (
 	"cmp"
@@ -20,20 +20,20 @@ import (
 	"github.com/mqsim/mqsim/runner"
 )
 
-// This file measures the sustainable rates of compare --against, wherever something differs that can change them.
+// This file measures the sustainable rates, wherever something differs that can change them.
 
 // rateMeter measures each system once.
 type rateMeter struct {
-	*app
-	options *compareOptions
-	known   map[string]*auditrecord.Rates // by steady.digest
+	*Change
+	notes []i18n.Text                   // see Outcome.Notes
+	known map[string]*auditrecord.Rates // by steady.digest
 }
 
 // judge adds the rates of the work tree's clusters to a comparison that has their audits.
-func (m *rateMeter) judge(ctx context.Context, c *gate.Comparison, clusters []*gatedCluster, base, now *side) (err error) {
+func (m *rateMeter) judge(ctx context.Context, c *gate.Comparison, clusters []*gatedCluster) (err error) {
 	var list []auditrecord.Throughput
 	for _, cluster := range clusters {
-		t, was, is, measureErr := m.compare(ctx, cluster, base, now)
+		t, was, is, measureErr := m.compare(ctx, cluster)
 		if measureErr != nil {
 			return measureErr
 		}
@@ -48,18 +48,18 @@ func (m *rateMeter) judge(ctx context.Context, c *gate.Comparison, clusters []*g
 		list = append(list, t)
 	}
 
-	c.AddThroughput(list, m.options.rules)
+	c.AddThroughput(list, m.opt.Budgets)
 	return err
 }
 
 // compare measures a cluster and its counterpart, if they differ.
-func (m *rateMeter) compare(ctx context.Context, c *gatedCluster, base, now *side) (t auditrecord.Throughput, was, is steady, _ error) {
+func (m *rateMeter) compare(ctx context.Context, c *gatedCluster) (t auditrecord.Throughput, was, is steady, _ error) {
 	t = auditrecord.Throughput{Path: c.source.Path, Name: c.audit.Name, Model: c.Model, At: wordPlace(c.At)}
 	earlier := cmp.Or(c.pair, c).Cluster
 	if c.pair != nil && c.Scenario == "" && earlier.Scenario == "" {
 		locate := func(at importer.Place) string {
 			if at.File != "" {
-				at.Line = findChangedLine(base, now, at.File, at.Line)
+				at.Line = m.FindChangedLine(at.File, at.Line)
 			}
 			return wordPlace(at)
 		}
@@ -72,12 +72,12 @@ func (m *rateMeter) compare(ctx context.Context, c *gatedCluster, base, now *sid
 		}
 	}
 
-	is, t.Unmeasured = now.loadSteady(c.Cluster, earlier)
+	is, t.Unmeasured = m.now.loadSteady(c.Cluster, earlier)
 	if is.scenario == nil {
 		return t, was, is, nil
 	}
 	if c.pair != nil {
-		was, _ = base.loadSteady(earlier, c.Cluster) // if that fails, the change is a repair
+		was, _ = m.base.loadSteady(earlier, c.Cluster) // if that fails, the change is a repair
 	}
 	if was.scenario != nil {
 		was, is = align(was, is, c.Cluster, &t)
@@ -87,14 +87,16 @@ func (m *rateMeter) compare(ctx context.Context, c *gatedCluster, base, now *sid
 	}
 
 	rates, reasons, err := m.measure(ctx, c.audit.Name, was, is)
-	t.Base, t.New, t.Unmeasured = rates[0], rates[1], reasons[1]
+	t.Base, t.New = rates[0], rates[1]
+	t.Unmeasured = reasons[1]
 	return t, was, is, err
 }
 
 // align makes both sides differ only in what can be judged, and completes the changed keys.
 func align(was, is steady, c *importer.Cluster, t *auditrecord.Throughput) (_, _ steady) {
 	before, after := *was.scenario, *is.scenario
-	before.Seed, was.scenario, is.scenario = after.Seed, &before, &after
+	before.Seed = after.Seed
+	was.scenario, is.scenario = &before, &after
 	if c.Scenario != "" {
 		t.Keys = findChangedLoad(was, is)
 		return was, is
@@ -110,9 +112,9 @@ func align(was, is steady, c *importer.Cluster, t *auditrecord.Throughput) (_, _
 
 // measure returns the rates of some systems, or why one has none. It skips those without a scenario or without producers.
 func (m *rateMeter) measure(ctx context.Context, name string, systems ...steady) ([]*auditrecord.Rates, []result.Text, error) {
-	p := m.startProgress(m.options.quiet)
-	defer p.end()
-	p.update(0, len(systems), i18n.Sprintf(m.errLang, "measuring the rates of %s", name))
+	update, end := m.opt.StartProgress()
+	defer end()
+	update(0, len(systems), i18n.Textf("measuring the rates of %s", name))
 
 	var wg sync.WaitGroup
 	rates, errs := make([]*auditrecord.Rates, len(systems)), make([]error, len(systems))
@@ -125,7 +127,7 @@ func (m *rateMeter) measure(ctx context.Context, name string, systems ...steady)
 		if rates[i] == nil {
 			wg.Go(func() { rates[i], errs[i] = capacity.MeasureRates(ctx, s.scenario, s.findSystem()) })
 		}
-		if m.options.jobs == 1 {
+		if m.opt.Audit.Jobs == 1 {
 			wg.Wait()
 		}
 	}

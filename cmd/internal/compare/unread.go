@@ -1,4 +1,4 @@
-package cli
+package compare
 
 import (
 	"crypto/sha256"
@@ -90,7 +90,7 @@ func (s *side) listUnread(c *importer.Cluster) (items []unreadItem) {
 // selectContent returns the text for which an item stands.
 func (s *side) selectContent(c *importer.Cluster, o importer.Omission) (content []string) {
 	spans, ofImporter := c.Reading.Spans[o]
-	if !ofImporter { // discover has left whole files out
+	if !ofImporter { // inputs.Find has left whole files out
 		for _, file := range s.groups[o.Name] {
 			content = append(content, s.readLines(file)...)
 		}

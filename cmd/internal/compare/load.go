@@ -1,4 +1,4 @@
-package cli
+package compare
 
 import (
 	"cmp"
@@ -63,7 +63,11 @@ func (s steady) with(sets, removed []string) (steady, bool) {
 // digest is equal for systems that have the same rates.
 func (s steady) digest() string {
 	sc := *s.scenario
-	sc.Name, sc.Faults, sc.Operations, sc.Duration, sc.Warmup, sc.Drain, sc.Hardware.Capacity = "", nil, nil, 0, 0, workload.Drain{}, 0
+	sc.Name = ""
+	sc.Faults, sc.Operations = nil, nil
+	sc.Duration, sc.Warmup = 0, 0
+	sc.Drain = workload.Drain{}
+	sc.Hardware.Capacity = 0
 	return fmt.Sprintf("%x", sha256.Sum256(fmt.Appendln(nil, sc.Canonical(s.name), sc.Seed, sc.Assumed, s.weights)))
 }
 
@@ -119,31 +123,42 @@ func describeKind(t *topic) string {
 // each stream needs its own clients. Idle ones come last, so that they do not move the replicas of the others.
 func mergeTopics(own, other map[string]*topic) (streams []importer.Stream, weights []int) {
 	names := slices.Sorted(maps.Keys(own))
-	isIdle := func(name string) bool { return other[name] == nil }
-	common := slices.DeleteFunc(slices.Clone(names), isIdle)
+	common := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return other[name] == nil })
+	idle := slices.DeleteFunc(names, func(name string) bool { return other[name] != nil })
 	if len(common) == 0 {
 		return nil, nil
 	}
 
-	index := map[string]int{}
-	for _, name := range append(common, slices.DeleteFunc(names, func(name string) bool { return !isIdle(name) })...) {
-		t, kind, weight := own[name], describeKind(own[name])+"\n"+describeKind(other[name]), 0
-		if !isIdle(name) {
-			weight = max(t.Partitions, other[name].Partitions)
-			if t.Partitions != other[name].Partitions {
-				kind += fmt.Sprintln(t.Partitions, other[name].Partitions)
-			}
-		}
+	streamOfKind := map[string]int{}
+	for _, name := range slices.Concat(common, idle) {
+		t := own[name]
+		kind, weight := classifyTopic(t, other[name])
 
-		i, isKnown := index[kind]
-		if !isKnown || max(weights[i], streams[i].Partitions)+max(weight, t.Partitions) > maxMerged {
-			i, index[kind], weights = len(streams), len(streams), append(weights, 0)
+		i, isKnown := streamOfKind[kind]
+		hasRoom := isKnown && max(weights[i], streams[i].Partitions)+max(weight, t.Partitions) <= maxMerged
+		if !hasRoom {
+			i = len(streams)
+			streamOfKind[kind] = i
+			weights = append(weights, 0)
 			streams = append(streams, importer.Stream{Name: "t" + strconv.Itoa(i), Section: t.Section, Settings: t.Settings, Policy: t.Policy, At: t.At})
 		}
-		streams[i].Partitions, weights[i] = streams[i].Partitions+t.Partitions, weights[i]+weight
+		weights[i] += weight
+		streams[i].Partitions += t.Partitions
 		streams[i].Assignment = append(streams[i].Assignment, t.Assignment...)
 	}
 	return streams, weights
+}
+
+// classifyTopic returns what topics must have in common on both sides to be merged, and the topic's share of the load.
+func classifyTopic(own, other *topic) (kind string, weight int) {
+	kind = describeKind(own) + "\n" + describeKind(other)
+	if other == nil {
+		return kind, 0
+	}
+	if own.Partitions != other.Partitions {
+		kind += fmt.Sprintln(own.Partitions, other.Partitions)
+	}
+	return kind, max(own.Partitions, other.Partitions)
 }
 
 // writeSteady returns the scenario of a deployment that is compared with another, or with itself.

@@ -1,4 +1,4 @@
-package cli
+package compare
 
 import (
 	"cmp"
@@ -9,13 +9,15 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/cmd/internal/audit"
 	"github.com/mqsim/mqsim/cmd/internal/compare/git"
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/cmd/internal/importer/inputs"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/scenarios"
 )
 
-// This file reads the paths of compare --against, in the same way at the revision and in the work tree.
+// This file reads the paths, in the same way at the revision and in the work tree.
 
 // side is what the paths describe in one of the two.
 type side struct {
@@ -26,15 +28,15 @@ type side struct {
 	paths      []string              // of each cluster; see auditrecord.Source.Path
 	scenarios  []*scenarios.Scenario // with cases in place of their scenario
 	written    []*scenarios.Scenario // as their files have them
-	groups     map[string][]string   // see discover.Found.Groups
-	unread     []importer.Omission   // see discover.Found.Unread
+	groups     map[string][]string   // see inputs.Found.Groups
+	unread     []importer.Omission   // see inputs.Found.Unread
 	// refused are the files that could not be read, and err has the problems that leave a path without a result.
 	refused []string
 	err     error
 	bugs    error // of mqsim
 }
 
-func (s *side) refuse(err error, files ...string) {
+func (s *side) noteFailure(err error, files ...string) {
 	s.err, s.refused = errors.Join(s.err, err), append(s.refused, files...)
 }
 
@@ -59,52 +61,54 @@ func (s *side) add(clusters []*importer.Cluster, files ...string) {
 	for _, c := range clusters {
 		path := s.nameFiles(files...)
 		if c.Scenario == "" && slices.ContainsFunc(clusters, func(other *importer.Cluster) bool { return other != c && other.Model == c.Model }) {
-			path += ":" + pathEscapes.Replace(strings.TrimSuffix(c.Title, " ("+files[0]+")")) // discover may have added the file
+			path += ":" + pathEscapes.Replace(strings.TrimSuffix(c.Title, " ("+files[0]+")")) // inputs.Find may have added the file
 		}
 		s.clusters, s.paths = append(s.clusters, c), append(s.paths, path)
 	}
 }
 
 // readSides reads both sides. Only the work tree has to be free of errors, because a change can repair the revision's.
-func (a *app) readSides(tree *git.Tree, paths []string, o *compareOptions) (base, now *side, _ error) {
-	disk, err := o.forImporter(append([]string{tree.Top}, paths...)) // a removed path does not add its repository to the root
+func (ch *Change) readSides() error {
+	tree, paths := ch.tree, ch.opt.Paths
+	disk, err := inputs.Confine(ch.opt.Reading, append([]string{tree.Top}, paths...), ch.opt.Roots) // a removed path does not add its repository to the root
 	if err != nil {
-		return nil, nil, err
+		return err
 	}
-	disk.Ignore = o.ignore
-	disk.Open = o.files.Watch(disk.Open)
-	base = &side{reading: tree.Overlay(disk), tree: tree, isRevision: true, groups: map[string][]string{}}
-	now = &side{reading: disk, tree: tree, groups: map[string][]string{}}
+	disk.Ignore = ch.opt.Audit.Ignore
+	disk.Open = ch.opt.Files.Watch(disk.Open)
+	base := &side{reading: tree.Overlay(disk), tree: tree, isRevision: true, groups: map[string][]string{}}
+	now := &side{reading: disk, tree: tree, groups: map[string][]string{}}
+	ch.base, ch.now = base, now
 
 	var earlier []string
 	for _, path := range paths {
 		was, err := tree.Locate(path)
 		if err == nil && !now.has(path) && !base.has(was) {
-			err = usage("%s exists neither in the work tree nor at %s", path, o.against)
+			err = refuse("%s exists neither in the work tree nor at %s", path, ch.opt.Revision)
 		}
-		now.refuse(err)
+		now.noteFailure(err)
 		earlier = append(earlier, was)
 	}
 
 	if now.err == nil {
-		a.readSide(now, paths, o)
-		a.readSide(base, earlier, o)
+		now.read(paths, ch.opt.CheckSize)
+		base.read(earlier, ch.opt.CheckSize)
 	}
-	if err := cmp.Or(tree.Err, now.err, o.files.Check()); err != nil {
-		return nil, nil, usage("%w", err)
+	if err := cmp.Or(tree.Err, now.err, ch.opt.Files.Check()); err != nil {
+		return refuse("%w", err)
 	}
 	if now.bugs != nil {
-		return nil, nil, now.bugs
+		return now.bugs
 	}
 	if len(base.clusters)+len(now.clusters) == 0 {
-		return nil, nil, usage("the paths have neither a scenario nor a deployment of a broker; to see why, run: mqsim audit %s", paths[0])
+		return refuse("the paths have neither a scenario nor a deployment of a broker; to see why, run: mqsim audit %s", paths[0])
 	}
 
-	_ = applySets(base.clusters, o.sets) // the change may add the cluster that a setting is for
+	_ = audit.ApplySets(base.clusters, ch.opt.Sets) // the change may add the cluster that a setting is for
 	if len(now.clusters) > 0 {
-		err = applySets(now.clusters, o.sets)
+		err = audit.ApplySets(now.clusters, ch.opt.Sets)
 	}
-	return base, now, err
+	return err
 }
 
 func (s *side) has(path string) bool {
@@ -113,8 +117,8 @@ func (s *side) has(path string) bool {
 	return notFolder == nil || !errors.Is(notFile, fs.ErrNotExist)
 }
 
-// readSide reads each directory and each scenario by itself, and the other files together. It passes over missing paths.
-func (a *app) readSide(s *side, paths []string, o *compareOptions) {
+// read reads each directory and each scenario by itself, and the other files together. It passes over missing paths.
+func (s *side) read(paths []string, checkSize func([]*scenarios.Scenario) error) {
 	var files []importer.File
 	var names, written []string
 	for i, path := range paths {
@@ -124,7 +128,7 @@ func (a *app) readSide(s *side, paths []string, o *compareOptions) {
 		case errors.Is(err, fs.ErrNotExist):
 			written = append(written, s.readDirectory(path, len(paths) > 1)...)
 		case err != nil:
-			s.refuse(usage("%s: %w", path, err), path)
+			s.noteFailure(refuse("%s: %w", path, err), path)
 		case inputs.IsScenario(data):
 			written = append(written, filepath.Clean(path))
 		default:
@@ -134,8 +138,8 @@ func (a *app) readSide(s *side, paths []string, o *compareOptions) {
 
 	slices.Sort(written)
 	for _, name := range slices.Compact(written) {
-		if err := a.readScenario(s, name, o); err != nil {
-			s.refuse(err, name)
+		if err := s.readScenario(name, checkSize); err != nil {
+			s.noteFailure(err, name)
 		}
 	}
 	if len(files) == 0 {
@@ -143,15 +147,16 @@ func (a *app) readSide(s *side, paths []string, o *compareOptions) {
 	}
 
 	inv, err := importer.Read(files, s.reading)
-	switch _, isProblem := errors.AsType[scenarios.Problems](err); {
+	_, isProblem := errors.AsType[scenarios.Problems](err)
+	switch {
 	case err == nil:
 		s.add(inv.Clusters, names...)
 	case !isProblem:
 		s.bugs, s.refused = errors.Join(s.bugs, err), append(s.refused, names...)
 	case inv.NoBroker: // so a broker that the change adds is new
-		s.refuse(err)
+		s.noteFailure(err)
 	default:
-		s.refuse(err, names...)
+		s.noteFailure(err, names...)
 	}
 }
 
@@ -161,17 +166,12 @@ func (s *side) readDirectory(dir string, amongOthers bool) []string {
 	if len(found.Refused) == 0 { // the files have no broker
 		err = nil
 	}
-	if len(found.Clusters) > inputs.Limit {
-		err = tooManyClusters(dir, found)
-	}
-	for _, crash := range found.Crashes {
-		s.bugs = errors.Join(s.bugs, crash.Err)
-	}
-	s.refuse(err, found.Refused...)
+	s.bugs = errors.Join(s.bugs, inputs.JoinCrashes(found.Crashes))
+	s.noteFailure(cmp.Or(found.CheckLimit(dir), err), found.Refused...)
 	maps.Copy(s.groups, found.Groups)
 	s.unread = append(s.unread, found.Unread...)
 
-	if amongOthers && len(found.Clusters) == 1 { // discover tells only the clusters of one directory apart
+	if amongOthers && len(found.Clusters) == 1 { // inputs.Find tells only the clusters of one directory apart
 		found.Clusters[0].Title += " (" + filepath.Clean(dir) + ")"
 	}
 	for _, d := range found.Deployments {
@@ -181,34 +181,36 @@ func (s *side) readDirectory(dir string, amongOthers bool) []string {
 }
 
 // readScenario adds the runs of a scenario, and the clusters of its systems.
-func (a *app) readScenario(s *side, name string, o *compareOptions) error {
+func (s *side) readScenario(name string, checkSize func([]*scenarios.Scenario) error) error {
 	data, err := s.reading.Open(name)
 	if err != nil {
 		return err
 	}
-	whole, problems := a.Load(name, data, nil, nil)
+	whole, problems := scenarios.Load(name, data)
 	if len(problems) > 0 {
 		return problems
 	}
 	whole.OnDisk = true
 
 	list, problems := listDefaultRuns(whole)
-	if err := cmp.Or(problems.Err(), a.affordable(list, &runOptions{noLimit: o.noLimit})); err != nil {
+	if err := cmp.Or(problems.Err(), checkSize(list)); err != nil {
 		return err
 	}
+
+	const sameName i18n.Msg = "%s and %s have the same name: %s; their results could not be told apart"
 	for _, other := range s.clusters {
 		if other.Scenario == whole.Name {
-			return usage(sameName, other.At.File, name, whole.Name)
+			return refuse(sameName, other.At.File, name, whole.Name)
 		}
 	}
 	for _, other := range s.scenarios { // a scenario can have the full name of another's case
 		if slices.ContainsFunc(list, func(own *scenarios.Scenario) bool { return own.Name == other.Name }) {
-			return usage(sameName, other.File, name, other.Name)
+			return refuse(sameName, other.File, name, other.Name)
 		}
 	}
 
 	s.scenarios, s.written = append(s.scenarios, list...), append(s.written, whole)
-	s.add(clustersOfScenario(whole), name)
+	s.add(inputs.ClustersOf(whole), name)
 	return nil
 }
 

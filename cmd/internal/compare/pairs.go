@@ -1,4 +1,4 @@
-package cli
+package compare
 
 import "github.com/mqsim/mqsim/internal/auditrecord"
 
@@ -12,14 +12,21 @@ func pairClusters(base, now *side, before, after []*gatedCluster) {
 	}
 
 	for i, k := range auditrecord.Pair(listAudits(before), listAudits(after)) {
-		if k < 0 {
+		if k == auditrecord.Unpaired {
 			before[i].source.Changed = findUnreadable(now, before[i].Cluster)
 			continue
 		}
 
 		was, is := before[i], after[k]
-		was.pair, is.pair, was.source.Pair, is.source.Pair = is, was, k+1, k+1
-		is.isEqual = was.audit.Record.Digest == is.audit.Record.Digest
-		was.isEqual, is.source.Changed = is.isEqual, findUnreadChanges(base, now, was.Cluster, is.Cluster)
+		was.pairWith(is, k+1)
+		is.pairWith(was, k+1)
+		is.source.Changed = findUnreadChanges(base, now, was.Cluster, is.Cluster)
 	}
+}
+
+// pairWith notes the counterpart of a cluster, and the number that the two share.
+func (c *gatedCluster) pairWith(other *gatedCluster, number int) {
+	c.pair = other
+	c.source.Pair = number
+	c.isEqual = c.audit.Record.Digest == other.audit.Record.Digest
 }

@@ -1,9 +1,10 @@
-package cli
+package compare
 
 import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/mqsim/mqsim/cmd/internal/audit"
 	"github.com/mqsim/mqsim/cmd/internal/importer"
@@ -13,7 +14,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file audits the clusters of compare --against. It outlines both sides first, and simulates only the clusters whose outlines differ.
+// This file audits the clusters. It outlines both sides first, and simulates only the clusters whose outlines differ.
 
 // gatedCluster is a cluster on one side.
 type gatedCluster struct {
@@ -33,11 +34,10 @@ type gatedAudits struct {
 	clusters  []*gatedCluster // of the work tree
 }
 
-// auditSides audits what has changed. With whole, it also audits the other clusters of the work tree.
-func (a *app) auditSides(ctx context.Context, base, now *side, opt audit.Options, whole bool, o *compareOptions) (*gatedAudits, error) {
-	outline := opt
-	outline.Extent = auditrecord.Outline
-	outlines, err := a.runAudit(ctx, now.clusters, outline, true)
+// auditSides audits what has changed. If a report shows the audit, it also audits the other clusters of the work tree.
+func (ch *Change) auditSides(ctx context.Context) (*gatedAudits, error) {
+	base, now := ch.base, ch.now
+	outlines, err := ch.runAudit(ctx, now, now.clusters, auditrecord.Outline)
 	if err != nil {
 		return nil, err
 	}
@@ -47,13 +47,14 @@ func (a *app) auditSides(ctx context.Context, base, now *side, opt audit.Options
 		after = append(after, &gatedCluster{Cluster: c, source: auditrecord.Source{Path: now.paths[i]}, audit: outlines.Clusters[i]})
 	}
 	for i, c := range base.clusters {
-		if described := a.auditBase(ctx, base, c, auditrecord.Outline, o); described != nil {
+		described := ch.auditBase(ctx, c, auditrecord.Outline)
+		if described != nil {
 			before = append(before, &gatedCluster{Cluster: c, source: auditrecord.Source{Path: base.paths[i]}, audit: described})
 		}
 	}
 	pairClusters(base, now, before, after)
 
-	current, err := a.auditWorkTree(ctx, after, opt, whole, o.quiet)
+	current, err := ch.auditWorkTree(ctx, after)
 	if err != nil {
 		return nil, err
 	}
@@ -63,10 +64,11 @@ func (a *app) auditSides(ctx context.Context, base, now *side, opt audit.Options
 	for _, extent := range []auditrecord.Extent{auditrecord.Unfixed, auditrecord.Baseline} {
 		for _, c := range before {
 			if !c.isEqual {
-				c.audit, c.source.IsUnfixed = a.auditBase(ctx, base, c.Cluster, extent, o), extent == auditrecord.Unfixed
+				c.audit = ch.auditBase(ctx, c.Cluster, extent)
+				c.source.IsUnfixed = extent == auditrecord.Unfixed
 			}
 		}
-		audits = collectSides(base, before, after, current, o.against)
+		audits = collectSides(base, before, after, current, ch.opt.Revision)
 		if !audits.needFixes() {
 			break
 		}
@@ -81,13 +83,13 @@ func (g *gatedAudits) needFixes() bool {
 
 // collectSides returns both sides for the gate. A cluster that could not be read or audited at the revision is neither new nor comparable,
 // so the gate gets it as not audited.
-func collectSides(base *side, before, after []*gatedCluster, current *audit.Report, against string) *gatedAudits {
+func collectSides(base *side, before, after []*gatedCluster, current *audit.Report, revision string) *gatedAudits {
 	earlier := *current
 	after = slices.DeleteFunc(slices.Clone(after), func(c *gatedCluster) bool {
 		isRefused := func(file string) bool { return file == c.At.File || slices.Contains(c.Reading.Files, file) }
 		lacksBase := (c.pair == nil && slices.ContainsFunc(base.refused, isRefused)) || (c.pair != nil && c.pair.audit == nil)
 		if lacksBase {
-			earlier.AddError(c.source.Path, c.At, i18n.Errorf("%s has errors at %s, so there is nothing to compare with", c.At.File, against))
+			earlier.AddError(c.source.Path, c.At, i18n.Errorf("%s has errors at %s, so there is nothing to compare with", c.At.File, revision))
 		}
 		return lacksBase
 	})
@@ -98,14 +100,15 @@ func collectSides(base *side, before, after []*gatedCluster, current *audit.Repo
 }
 
 // auditWorkTree simulates the clusters that have changed, or all. The gate keeps the outline of an equal one, so that no report changes its verdict.
-func (a *app) auditWorkTree(ctx context.Context, after []*gatedCluster, opt audit.Options, whole, quiet bool) (*audit.Report, error) {
-	chosen := slices.DeleteFunc(slices.Clone(after), func(c *gatedCluster) bool { return c.isEqual && !whole })
+func (ch *Change) auditWorkTree(ctx context.Context, after []*gatedCluster) (*audit.Report, error) {
+	isShown := slices.ContainsFunc(ch.opt.Formats, func(format string) bool { return strings.HasPrefix(format, "audit-") })
+	chosen := slices.DeleteFunc(slices.Clone(after), func(c *gatedCluster) bool { return c.isEqual && !isShown })
 	var clusters []*importer.Cluster
 	for _, c := range chosen {
 		clusters = append(clusters, c.Cluster)
 	}
 
-	r, err := a.runAudit(ctx, clusters, opt, quiet)
+	r, err := ch.runAudit(ctx, ch.now, clusters, auditrecord.Whole)
 	if err != nil {
 		return nil, err
 	}
@@ -118,18 +121,33 @@ func (a *app) auditWorkTree(ctx context.Context, after []*gatedCluster, opt audi
 }
 
 // auditBase audits a cluster of the revision. If that fails, it notes the file as refused, and returns nil.
-func (a *app) auditBase(ctx context.Context, base *side, c *importer.Cluster, extent auditrecord.Extent, o *compareOptions) *auditrecord.Cluster {
-	p := a.startProgress(o.quiet || extent == auditrecord.Outline)
-	defer p.end()
-
-	opt := o.forAudit(base.reading)
-	opt.Extent, opt.Progress = extent, func(done, total int) { p.update(done, total, o.against) }
-	r, err := audit.Run(ctx, []*importer.Cluster{c}, opt)
+func (ch *Change) auditBase(ctx context.Context, c *importer.Cluster, extent auditrecord.Extent) *auditrecord.Cluster {
+	r, err := ch.runAudit(ctx, ch.base, []*importer.Cluster{c}, extent)
 	if err != nil {
-		base.refuse(err, c.At.File)
+		ch.base.noteFailure(err, c.At.File)
 		return nil
 	}
 	return r.Clusters[0]
+}
+
+// runAudit audits some clusters of one side, and shows the progress of its simulations.
+func (ch *Change) runAudit(ctx context.Context, s *side, clusters []*importer.Cluster, extent auditrecord.Extent) (*audit.Report, error) {
+	opt := ch.opt.Audit
+	opt.Extent, opt.Open = extent, s.reading.Open
+
+	var step i18n.Text
+	if s.isRevision {
+		step = i18n.Raw(ch.opt.Revision)
+	} else {
+		opt.Anchor = audit.FindAnchor(ch.opt.Paths, s.clusters, opt.Open)
+	}
+
+	if extent != auditrecord.Outline {
+		update, end := ch.opt.StartProgress()
+		defer end()
+		opt.Progress = func(done, total int) { update(done, total, step) }
+	}
+	return audit.Run(ctx, clusters, opt)
 }
 
 // listAudits returns the audits of those clusters that have one, each with its source.

@@ -1,0 +1,52 @@
+package compare
+
+import (
+	"cmp"
+	"errors"
+	"os"
+	"path/filepath"
+
+	"github.com/mqsim/mqsim/cmd/internal/compare/git"
+	"github.com/mqsim/mqsim/gate"
+	"github.com/mqsim/mqsim/internal/base/outfile"
+	"github.com/mqsim/mqsim/internal/base/plain"
+)
+
+// Rules say what fails a comparison.
+type Rules struct {
+	Budgets []gate.Budget
+	// FailOnLoss fails a changed setting that newly allows a loss, even if no run loses a message.
+	FailOnLoss bool
+	// AcceptFile lists the accepted changes. For a revision, its default is DefaultAcceptFile.
+	AcceptFile string
+	// Files is told of each file that is read, so that no report replaces it.
+	Files *outfile.Plan
+}
+
+// DefaultAcceptFile is looked for in the working directory, and then in the repository's root.
+const DefaultAcceptFile = "mqsim-accepted.txt"
+
+// findAccepted returns the default of --accept.
+func findAccepted(tree *git.Tree) string {
+	if _, err := os.Stat(DefaultAcceptFile); err == nil {
+		return DefaultAcceptFile
+	}
+	return filepath.Join(tree.Top, DefaultAcceptFile)
+}
+
+// readAccepted reads the file of --accept. A job names it before the repository needs one, so it may be missing.
+func (r *Rules) readAccepted(name string) (gate.Accepted, error) {
+	if err := r.Files.Reads(name); err != nil {
+		return nil, refuse("%w", err)
+	}
+	data, err := os.ReadFile(name)
+	if errors.Is(err, os.ErrNotExist) {
+		return nil, nil
+	}
+
+	accepted, problems := gate.ParseAccepted(name, string(plain.UTF8(data)))
+	if err := cmp.Or(err, problems); err != nil {
+		return nil, refuse("%w", err)
+	}
+	return accepted, nil
+}
