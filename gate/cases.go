@@ -86,7 +86,7 @@ func (c *Comparison) foldDoubts() []NotJudged {
 			n.cases = 1
 		}
 
-		key := doubt{c.findFamily(n.Scenario), strings.Join(n.Systems, " "), n.Why, n.Accepted}
+		key := doubt{c.findFamily(n.Scenario), strings.Join(n.Systems, " "), n.Why.En, n.Accepted}
 		if i, known := seen[key]; known {
 			list[i].parent, list[i].cases = key.family, list[i].cases+n.cases
 		} else {

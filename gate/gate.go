@@ -57,23 +57,39 @@ type Row struct {
 	tabulated bool   // a Benchmark shows it
 }
 
+// Explanation is a text in both languages, of which JSON and String have only the English.
+type Explanation i18n.Text
+
+// Text returns both languages.
+func (e Explanation) Text() result.Text { return i18n.Text(e) }
+
+func (e Explanation) String() string { return e.En }
+
+// MarshalText implements encoding.TextMarshaler.
+func (e Explanation) MarshalText() ([]byte, error) { return []byte(e.En), nil }
+
+// UnmarshalText implements encoding.TextUnmarshaler.
+func (e *Explanation) UnmarshalText(text []byte) error {
+	*e = Explanation{En: string(text)}
+	return nil
+}
+
 // Run names one run.
 type Run struct {
-	Scenario string `json:"scenario"`
-	System   string `json:"system"`
-	Seed     uint64 `json:"seed"`
-	Why      string `json:"why,omitempty"`
+	Scenario string      `json:"scenario"`
+	System   string      `json:"system"`
+	Seed     uint64      `json:"seed"`
+	Why      Explanation `json:"why,omitzero"`
 
-	chinese string // Why
-	path    string // names a deployment in the lines of Accepted, in place of Scenario
-	at      string // the file:line that it is about, if that is known
+	path string // names a deployment in the lines of Accepted, in place of Scenario
+	at   string // the file:line that it is about, if that is known
 }
 
 func runOf(r *result.Result) Run { return Run{Scenario: r.Scenario, System: r.System, Seed: r.Seed} }
 
 // because returns the run with the reason for which it is listed.
 func (r Run) because(why i18n.Text) Run {
-	r.Why, r.chinese = why.En, why.Zh
+	r.Why = Explanation(why)
 	return r
 }
 

@@ -36,12 +36,11 @@ type NotJudged struct {
 	Systems  []string `json:"systems"`
 	Reason   Doubt    `json:"reason"`
 	// Keys are the changed keys that it is about, as --set takes them.
-	Keys []string `json:"keys,omitempty"`
-	Why  string   `json:"why"`
+	Keys []string    `json:"keys,omitempty"`
+	Why  Explanation `json:"why"`
 	// Accepted is set if the file of --accept lists it. That can be a setting that allows a loss, or what was not audited.
 	Accepted bool `json:"accepted,omitempty"`
 
-	chinese    string   // Why
 	acceptance []string // the lines of Accepted that it lacks
 	fails      bool
 	at         string // see Run.at
@@ -84,7 +83,7 @@ func (c *Comparison) countDoubts(reason Doubt) int {
 }
 
 func (n NotJudged) text() i18n.Text {
-	why, systems := i18n.Text{En: n.Why, Zh: n.chinese}, strings.Join(n.Systems, ", ")
+	why, systems := n.Why.Text(), strings.Join(n.Systems, ", ")
 	subject := i18n.Raw(strings.TrimSpace(n.Scenario + " " + systems))
 	if n.parent != "" && n.cases > 0 {
 		subject = i18n.Pluralf(n.cases, "%s %s, in %d case", "%s %s, in %d cases", n.parent, systems, n.cases)
@@ -110,7 +109,7 @@ func (c *Comparison) decline(r Run, reason Doubt, keys []Difference, why i18n.Te
 	if len(keys) > 0 {
 		why = i18n.Textf(colon, commas(listKeys(keys, false)), why)
 	}
-	n := NotJudged{Scenario: r.Scenario, Systems: []string{r.System}, Reason: reason, Why: why.En, chinese: why.Zh, acceptance: acceptance, at: r.at}
+	n := NotJudged{Scenario: r.Scenario, Systems: []string{r.System}, Reason: reason, Why: Explanation(why), acceptance: acceptance, at: r.at}
 	for _, d := range keys {
 		n.Keys, n.at = append(n.Keys, d.Key), cmp.Or(n.at, d.at)
 		n.acceptance = append(n.acceptance, d.acceptance())

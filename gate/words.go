@@ -41,10 +41,10 @@ func valueText(text string) i18n.Text {
 // text names a run and says why it is listed.
 func (r Run) text() i18n.Text {
 	name := i18n.Textf("%s %s seed %d", r.Scenario, r.System, r.Seed)
-	if r.Why == "" {
+	if r.Why.Text().IsZero() {
 		return name
 	}
-	return i18n.Textf(colon, name, i18n.Text{En: r.Why, Zh: r.chinese})
+	return i18n.Textf(colon, name, r.Why)
 }
 
 // name is what reports call the figure of a row.
