@@ -78,7 +78,7 @@ func (c *Comparison) Enforce(accepted Accepted, failOnLoss bool) {
 
 	c.Missing = slices.DeleteFunc(c.Missing, func(r Run) bool { return isListed(r.removal()) })
 	for i := range c.NotJudged {
-		if n := &c.NotJudged[i]; n.isRisk() || n.Reason == NotAudited {
+		if n := &c.NotJudged[i]; n.isRisk() || n.Reason == notAudited {
 			n.acceptance = slices.DeleteFunc(n.acceptance, isListed)
 			n.Accepted = len(n.acceptance) == 0
 			n.fails = failOnLoss && n.Reason == AllowsLoss && !n.Accepted
@@ -139,7 +139,7 @@ func (c *Comparison) acceptances() (lines []string) {
 	}
 
 	for _, n := range c.NotJudged {
-		if n.fails || n.Reason == NotAudited {
+		if n.fails || n.Reason == notAudited {
 			lines = append(lines, n.acceptance...)
 		}
 	}

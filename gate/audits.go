@@ -83,7 +83,7 @@ func (c *Comparison) AddAudits(base, now *auditrecord.Report) {
 		c.judgeNewCluster(is)
 	}
 	for _, item := range slices.Concat(base.Errors, now.Errors) {
-		c.decline(Run{Scenario: item.Name.En}, NotAudited, nil, item.Text, spellLine(joinWords(item.Name.En), "unread=error"))
+		c.decline(Run{Scenario: item.Name.En}, notAudited, nil, item.Text, spellLine(joinWords(item.Name.En), "unread=error"))
 	}
 	if len(c.unread) > 0 {
 		c.decline(Run{}, unchanged, nil, i18n.Textf("unchanged, and not read or uncertain: %s; mqsim audit says why", abridge(c.unread, ", ")))
@@ -136,7 +136,7 @@ func (c *Comparison) judgeNewCluster(now auditedCluster) {
 	}
 
 	// Adding a scenario is an everyday change. A stored audit, though, may only lack its baseline by mistake.
-	reason := NotAudited
+	reason := notAudited
 	if now.Source.Path != "" && !slices.ContainsFunc(now.Reading.Unread, func(item auditrecord.Item) bool { return !item.Assumed }) {
 		reason = newCluster
 	}

@@ -25,8 +25,8 @@ type Benchmark struct {
 
 // The classes that only a Figure has.
 const (
-	Unchanged Class = "unchanged" // equal, or within the noise
-	Moved     Class = "moved"     // beyond the noise, and neither a problem nor its solution
+	figureUnchanged Class = "unchanged" // equal, or within the noise
+	figureMoved     Class = "moved"     // beyond the noise, and neither a problem nor its solution
 )
 
 // Figure is one row of a Benchmark.
@@ -74,14 +74,14 @@ func (c *Comparison) tabulate() {
 
 // newFigure returns a row that has moved unless both sides have it and are alike.
 func newFigure(situation string, label i18n.Text, metric string, was, is *result.Number, areAlike func(was, is result.Number) bool) Figure {
-	f := Figure{Situation: situation, Label: label, Metric: metric, Base: was, New: is, Percent: result.Never, Class: Moved}
+	f := Figure{Situation: situation, Label: label, Metric: metric, Base: was, New: is, Percent: result.Never, Class: figureMoved}
 	if was == nil || is == nil {
 		return f
 	}
 
 	f.Percent = changeOf(*was, *is)
 	if *was == *is || (!was.IsNever() && !is.IsNever() && areAlike(*was, *is)) {
-		f.Class = Unchanged
+		f.Class = figureUnchanged
 	}
 	return f
 }
@@ -118,7 +118,7 @@ func (p *clusterPair) listRates() (list []Figure) {
 		f.Limit = rate.Limit
 
 		switch without := p.cost.Without; {
-		case f.Class == Unchanged || before == nil:
+		case f.Class == figureUnchanged || before == nil:
 		case rate.Value > *before:
 			f.Class = Improvement
 		case without != nil && rate.Value < without.States[i].Value && !isNoise(without.States[i].Value, rate.Value):
@@ -178,7 +178,7 @@ func (p *clusterPair) listFailures() (list []Figure) {
 			f := newFigure(e.ID, e.Text, metric, p.base.measure(e.ID, metric), p.now.measure(e.ID, metric), chooseNoise(metric))
 			isHarmless := (f.Base == nil || f.New == nil) && *cmp.Or(f.Base, f.New, new(result.Number)) == 0
 			p.classify(&f)
-			if !isHarmless && (slices.Contains(auditrecord.MainFailures, e.ID) || (f.Class != Moved && f.Class != Unchanged)) {
+			if !isHarmless && (slices.Contains(auditrecord.MainFailures, e.ID) || (f.Class != figureMoved && f.Class != figureUnchanged)) {
 				list = append(list, f)
 			}
 		}

@@ -22,7 +22,7 @@ var (
 // split returns the rows that have changed, and the others.
 func (b *Benchmark) split() (changed, unchanged []Figure) {
 	for _, f := range b.Figures {
-		if f.Class == Unchanged {
+		if f.Class == figureUnchanged {
 			unchanged = append(unchanged, f)
 		} else {
 			changed = append(changed, f)

@@ -94,6 +94,6 @@ func (c *Comparison) foldDoubts() []NotJudged {
 		}
 	}
 
-	unaudited := slices.DeleteFunc(slices.Clone(list), func(n NotJudged) bool { return n.Reason != NotAudited })
-	return append(unaudited, slices.DeleteFunc(list, func(n NotJudged) bool { return n.Reason == NotAudited })...)
+	unaudited := slices.DeleteFunc(slices.Clone(list), func(n NotJudged) bool { return n.Reason != notAudited })
+	return append(unaudited, slices.DeleteFunc(list, func(n NotJudged) bool { return n.Reason == notAudited })...)
 }

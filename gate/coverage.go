@@ -13,7 +13,7 @@ import (
 // compareUnread judges what the new audit has not read. Only for a known pair of clusters does the source say whether its content has changed.
 func (p *clusterPair) compareUnread() {
 	for _, c := range p.now.Source.Changed {
-		p.decline(Run{Scenario: c.At, System: p.name.System, at: c.At}, NotAudited, nil, c.Why, spellLine(c.Path, "unread="+c.Digest))
+		p.decline(Run{Scenario: c.At, System: p.name.System, at: c.At}, notAudited, nil, c.Why, spellLine(c.Path, "unread="+c.Digest))
 	}
 
 	for _, item := range p.now.Reading.Unread {
@@ -30,7 +30,7 @@ func (p *clusterPair) compareUnread() {
 		case item.OverLimit || (!item.Assumed && !isKnown):
 			p.report(Problem{Class: Regression, Failures: []string{id}, Why: why, at: item.At.Short()}, nil)
 		case p.now.Source.Pair == 0 || (item.Assumed && !isAlike):
-			p.decline(p.name, NotAudited, nil, why, p.name.exemption(id))
+			p.decline(p.name, notAudited, nil, why, p.name.exemption(id))
 		default:
 			p.noteUnchanged(item)
 		}
@@ -68,7 +68,7 @@ func (p *clusterPair) compareUnplayed() {
 		if played {
 			p.report(Problem{Class: Regression, Failures: []string{e.ID}, Why: why}, p.keys)
 		} else {
-			p.decline(p.name, NotAudited, nil, why, p.name.exemption(e.ID))
+			p.decline(p.name, notAudited, nil, why, p.name.exemption(e.ID))
 		}
 		if e.ID == healthyID { // then no failure was simulated either
 			return

@@ -268,7 +268,7 @@ func (p *clusterPair) compareEffects(isWeakened bool) {
 
 		switch {
 		case c.evidence == strong && len(p.keys) == 1 && p.keys[0].names("version") && !p.now.Unseen.IsZero(): // an assumption fails no gate
-			p.decline(p.name, NotAudited, p.keys, i18n.Textf("%s. No file lists the topics or queues, so that may not concern yours", problem.Why))
+			p.decline(p.name, notAudited, p.keys, i18n.Textf("%s. No file lists the topics or queues, so that may not concern yours", problem.Why))
 		case c.evidence == strong:
 			p.reportCauses(problem, p.selectKeys(c.topics), func(d Difference) bool {
 				return c.effects[0].Symptom == auditrecord.Expired || !capacityKeys.MatchString(d.Key)

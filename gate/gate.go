@@ -290,7 +290,7 @@ func (c *Comparison) conclude(fails bool, failure string) {
 		c.Verdict = "incomparable"
 	case fails:
 		c.Verdict = failure
-	case c.countDoubts(NotAudited) > 0:
+	case c.countDoubts(notAudited) > 0:
 		c.Verdict = "incomplete"
 	default:
 		c.Verdict = "ok"

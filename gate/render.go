@@ -372,10 +372,7 @@ func rowTable(rows []Row, lang string) *layout.Table {
 	return t
 }
 
-// Comparable says why two files cannot be compared at all; empty if they can.
-func Comparable(base, now *result.File) string { return WhyIncomparable(base, now).En }
-
-// WhyIncomparable is Comparable in both languages.
+// WhyIncomparable says why two files cannot be compared at all. It is the zero Text if they can.
 func WhyIncomparable(base, now *result.File) result.Text {
 	switch {
 	case len(base.Results) == 0:

@@ -49,7 +49,7 @@ func (p *clusterPair) compareThroughput(budget Budget) {
 	switch {
 	case isExplained && !sustains(t.New):
 	case !t.Unmeasured.IsZero():
-		p.decline(p.name, NotAudited, nil, i18n.Textf("the sustainable rate could not be measured: %s", t.Unmeasured), p.name.exemption(sustainable))
+		p.decline(p.name, notAudited, nil, i18n.Textf("the sustainable rate could not be measured: %s", t.Unmeasured), p.name.exemption(sustainable))
 	case t.Base == nil || t.New == nil:
 	case !sustains(t.Base) && !sustains(t.New):
 		p.decline(p.name, InvalidRuns, nil, i18n.Textf("neither side sustains any rate: %s", t.New.States[0].Limit))

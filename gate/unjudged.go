@@ -23,7 +23,7 @@ const (
 	InvalidRuns  Doubt = "invalid"       // a side has no valid run
 
 	AllowsDuplicates Doubt = "allows-duplicates" // the changed key newly lets the producer's retries duplicate messages
-	NotAudited       Doubt = "not-audited"       // an audit could not read or simulate something
+	notAudited       Doubt = "not-audited"       // an audit could not read or simulate something
 	NotRecorded      Doubt = "not-recorded"      // a new run has an objection, and the baseline is too old to have recorded any
 
 	newCluster Doubt = "new"       // the cluster was read whole and has no baseline, so only its critical findings count

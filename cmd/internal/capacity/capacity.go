@@ -121,7 +121,7 @@ func (c *cluster) measure(ctx context.Context, target float64) (System, error) {
 		Name: c.name, Model: c.sys.Model, Digest: c.digest(), SLO: result.Seconds(int64(c.sc.SLO)),
 		MessageSize: float(number(c.load.MessageSize)), Load: float(number(c.load.Rate)), Notes: c.notes(),
 	}
-	healthy := &search{cluster: c, failure: Healthy}
+	healthy := &search{cluster: c, failure: noFailure}
 	saturated, err := healthy.survey(ctx, 0)
 	if err != nil {
 		return out, err

@@ -53,7 +53,7 @@ func measureHealthy(t *testing.T, sc *scenarios.Scenario) State {
 	clusters, err := Options{Scenarios: []*scenarios.Scenario{sc}}.clusters()
 	require.NoError(t, err)
 	defer clusters[0].bench.Close()
-	healthy := &search{cluster: clusters[0], failure: Healthy}
+	healthy := &search{cluster: clusters[0], failure: noFailure}
 	saturated, err := healthy.survey(t.Context(), 0)
 	require.NoError(t, err)
 	require.NoError(t, healthy.measure(t.Context(), saturated.firstGuess(), healthy.statedRate(), 0))
@@ -88,9 +88,9 @@ func TestRatesMatchCalculation(t *testing.T) {
 		limit             result.ResourceKind
 		basis             Basis
 	}{
-		{"each disk stores everything", kafka, slowDisk, 200, 200, result.Disk, Derived},
-		{"each disk stores half", kafka + ", brokers: 6", slowDisk, 400, 400, result.Disk, Derived},
-		{"masters feed a slave and a consumer", rocketmq + ", brokerGroups: 2", slowLink, 300, 150, result.NetworkOut, Simulated},
+		{"each disk stores everything", kafka, slowDisk, 200, 200, result.Disk, byCalculation},
+		{"each disk stores half", kafka + ", brokers: 6", slowDisk, 400, 400, result.Disk, byCalculation},
+		{"masters feed a slave and a consumer", rocketmq + ", brokerGroups: 2", slowLink, 300, 150, result.NetworkOut, byRun},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			states := measure(t, scenario(t, c.system, c.set), 0).States
@@ -134,11 +134,11 @@ func TestOutagesHaveNoCapacity(t *testing.T) {
 		system string
 		want   Shortfall
 	}{
-		{kafka + ", topic: {min.insync.replicas: 3}", NoWrites},
-		{kafka + ", producer: {max.request.size: 1000}", NoWrites},
-		{rocketmq, NoWrites},
-		{quorum + ", zones: {a: [n1], b: [n2, n3]}", NoWrites},
-		{kafka + ", network: {latency: 100ms}", Latency},
+		{kafka + ", topic: {min.insync.replicas: 3}", noWrites},
+		{kafka + ", producer: {max.request.size: 1000}", noWrites},
+		{rocketmq, noWrites},
+		{quorum + ", zones: {a: [n1], b: [n2, n3]}", noWrites},
+		{kafka + ", network: {latency: 100ms}", tooSlow},
 	} {
 		states := measure(t, scenario(t, c.system, slowLink, "slo=300ms"), 0).States
 		last := states[len(states)-1]
@@ -151,7 +151,7 @@ func TestSlowConsumersAreTheLimit(t *testing.T) {
 	testflag.Long(t)
 	healthy := measureHealthy(t, scenario(t, kafka+", consumer: {process: 20ms}, producer: {route: each}"))
 	assert.InEpsilon(t, 150, healthy.Rate, 0.05)
-	assert.Equal(t, ConsumersLag, healthy.Shortfall)
+	assert.Equal(t, consumersLag, healthy.Shortfall)
 	assert.Nil(t, healthy.Limit)
 	assert.NotNil(t, healthy.Range)
 	assert.Regexp(t, `8 times the clients, it sustains (29|30)\d messages/s`, healthy.Helps[0].En, "a consumer for each partition")

@@ -27,11 +27,11 @@ func (c *cluster) catchUp(healthy *trial, down *search, rate float64) *CatchUp {
 	replicated := slices.DeleteFunc(slices.Clone(healthy.Partitions), func(p runner.Partition) bool { return len(p.Replicas) < 2 })
 	switch {
 	case len(replicated) == 0:
-		return &CatchUp{Basis: Derived, Why: i18n.T("Nothing is replicated, so a returning broker has nothing to copy.")}
+		return &CatchUp{Basis: byCalculation, Why: i18n.T("Nothing is replicated, so a returning broker has nothing to copy.")}
 	case rate > healthy.offered:
-		return &CatchUp{Basis: Derived, Time: result.Never, Why: i18n.T("Even the healthy cluster does not sustain the scenario's rate.")}
+		return &CatchUp{Basis: byCalculation, Time: result.Never, Why: i18n.T("Even the healthy cluster does not sustain the scenario's rate.")}
 	case c.load.Consumers > 0 && !slices.ContainsFunc(replicated, func(p runner.Partition) bool { return p.Growth > 0 }):
-		return &CatchUp{Basis: Derived, Why: i18n.T("Queues delete consumed messages, so a returning node has no backlog to copy while consumers keep up.")}
+		return &CatchUp{Basis: byCalculation, Why: i18n.T("Queues delete consumed messages, so a returning node has no backlog to copy while consumers keep up.")}
 	}
 	if down.best != nil {
 		if out := c.catchUpOf(down.down[0], healthy, down.best, rate); out != nil {
@@ -101,7 +101,7 @@ func (c *cluster) catchUpOf(host string, healthy, away *trial, rate float64) *Ca
 			pass(disk, from[peer]*(1-float64(spec.Memory)/written)/disks, float64(disk.Demand)*scale)
 		}
 	}
-	out := &CatchUp{Host: host, Backlog: int64(round(missed * absence)), Basis: Derived, Time: result.Never}
+	out := &CatchUp{Host: host, Backlog: int64(round(missed * absence)), Basis: byCalculation, Time: result.Never}
 	if math.IsInf(seconds, 1) {
 		out.Why = i18n.Textf("After 10 minutes away, %s cannot catch up without slowing the clients: the %s has no bandwidth to spare.", host, limit.Label())
 		return out

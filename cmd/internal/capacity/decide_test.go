@@ -26,24 +26,24 @@ func TestVerdictOnARunAt1000MessagesASecond(t *testing.T) {
 		want Shortfall
 	}{
 		"all at their limits": {measurement{Failed: 1, Unacked: 10, Unreplicated: 10, Unconsumed: 10, P99: sim.Second, EndToEnd: sim.Second}, ""},
-		"failed sends":        {measurement{Failed: 1.1}, FailedSends},
-		"producers":           {measurement{Unacked: 11}, ProducersLag},
-		"followers":           {measurement{Unreplicated: 11}, FollowersLag},
-		"no reads":            {measurement{Unconsumed: 11}, NoReads},
-		"consumers":           {measurement{Unconsumed: 11, Delivered: 1}, ConsumersLag},
+		"failed sends":        {measurement{Failed: 1.1}, failedSends},
+		"producers":           {measurement{Unacked: 11}, producersLag},
+		"followers":           {measurement{Unreplicated: 11}, followersLag},
+		"no reads":            {measurement{Unconsumed: 11}, noReads},
+		"consumers":           {measurement{Unconsumed: 11, Delivered: 1}, consumersLag},
 		"a full disk":         {measurement{Resources: loaded(result.Disk, 1000)}, ""},
-		"the page cache":      {measurement{Resources: loaded(result.Disk, 1001)}, PageCache},
+		"the page cache":      {measurement{Resources: loaded(result.Disk, 1001)}, pageCacheOnly},
 		"a full link":         {measurement{Resources: loaded(result.NetworkIn, 1020)}, ""},
-		"an overfull link":    {measurement{Resources: loaded(result.NetworkIn, 1021)}, LinkFull},
+		"an overfull link":    {measurement{Resources: loaded(result.NetworkIn, 1021)}, linkFull},
 		"an unlimited link":   {measurement{Resources: result.Resources{{Kind: result.NetworkIn, Demand: 9}}}, ""},
-		"unsteady":            {measurement{Unsteady: true}, Unsteady},
-		"slow acks":           {measurement{P99: sim.Second + 1}, Latency},
-		"slow deliveries":     {measurement{EndToEnd: sim.Second + 1}, Latency},
+		"unsteady":            {measurement{Unsteady: true}, unsteady},
+		"slow acks":           {measurement{P99: sim.Second + 1}, tooSlow},
+		"slow deliveries":     {measurement{EndToEnd: sim.Second + 1}, tooSlow},
 	} {
 		x.m.Acked, x.m.Window = 1000, sim.Second
 		require.Equal(t, x.want, c.shortfall(&x.m, 1000), name)
 	}
-	require.Equal(t, NoWrites, c.shortfall(&measurement{Window: sim.Second}, 1000))
+	require.Equal(t, noWrites, c.shortfall(&measurement{Window: sim.Second}, 1000))
 }
 
 func at(rate float64, resources result.Resources) *trial {

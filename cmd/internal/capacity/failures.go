@@ -27,7 +27,7 @@ func (c *cluster) failures(ctx context.Context, healthy *runner.Measurement, cap
 	var zones []*search
 	for _, zone := range c.sys.ZoneNames() {
 		down := slices.DeleteFunc(slices.Clone(c.sys.Hosts), func(host string) bool { return c.sys.ZoneOf(host) != zone })
-		zones = append(zones, &search{cluster: c, failure: ZoneDown, zone: zone, down: down})
+		zones = append(zones, &search{cluster: c, failure: zoneDown, zone: zone, down: down})
 	}
 	for _, candidates := range [][]*search{c.listBrokerFailures(healthy), zones} {
 		if len(candidates) == 0 || capacity == 0 {
@@ -50,7 +50,7 @@ func (c *cluster) listBrokerFailures(healthy *runner.Measurement) (list []*searc
 	})
 
 	for _, name := range names[:min(len(names), maxCandidates)] {
-		list = append(list, &search{cluster: c, failure: BrokerDown, down: []string{name}})
+		list = append(list, &search{cluster: c, failure: brokerDown, down: []string{name}})
 	}
 	return list
 }
@@ -60,7 +60,7 @@ func (c *cluster) listBrokerFailures(healthy *runner.Measurement) (list []*searc
 func worstOf(ctx context.Context, candidates []*search, light float64) (*search, error) {
 	var events uint64
 	for n, s := range candidates {
-		if s.failure == BrokerDown && events > candidateEvents { // any zone may hold a majority of the controllers
+		if s.failure == brokerDown && events > candidateEvents { // any zone may hold a majority of the controllers
 			candidates = candidates[:n]
 			break
 		}

@@ -58,7 +58,7 @@ func (s *search) improvements(ctx context.Context, limit *result.Resource) (help
 		if c.cluster == nil {
 			continue
 		}
-		changed := &search{cluster: c.cluster, failure: Healthy}
+		changed := &search{cluster: c.cluster, failure: noFailure}
 		if err := admissible(changed.try(ctx, round(gain*s.rate()))); err != nil {
 			return nil, err
 		}
@@ -113,7 +113,7 @@ func (s *search) moreClients(ctx context.Context) ([]i18n.Text, error) {
 		return nil, nil
 	}
 	servers := slices.DeleteFunc(slices.Clone(s.best.Resources), func(r result.Resource) bool { return r.Client })
-	crowded := &search{cluster: s.withClients(crowd), failure: Healthy}
+	crowded := &search{cluster: s.withClients(crowd), failure: noFailure}
 	err := admissible(crowded.find(ctx, s.rate()*min(crowd, aim/fullest(servers, result.NetworkIn, result.NetworkOut, result.Disk, result.CPU)), highestRate))
 	if err != nil || !crowded.closed() || crowded.rate() < worthwhile*s.rate() {
 		return nil, err

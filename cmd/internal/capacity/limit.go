@@ -15,7 +15,7 @@ import (
 
 // state returns the outcome of a closed search.
 func (s *search) state() State {
-	out := State{Failure: s.failure, Zone: s.zone, Down: s.down, Rate: s.rate(), Bytes: int64(s.rate() * s.load.MessageSize), Basis: Simulated}
+	out := State{Failure: s.failure, Zone: s.zone, Down: s.down, Rate: s.rate(), Bytes: int64(s.rate() * s.load.MessageSize), Basis: byRun}
 	for _, t := range s.trials {
 		out.Runs = append(out.Runs, Point{
 			Offered: t.offered, Acked: round(t.Acked), Shortfall: t.shortfall, Window: result.Seconds(int64(t.Window)),
@@ -40,7 +40,7 @@ func (s *search) state() State {
 	if out.Limit != nil && s.above != nil && s.above.Acked < 0.8*out.Rate {
 		out.Notes = append(out.Notes, i18n.Textf("Under overload it falls to %s messages/s.", figure(round(s.above.Acked))))
 	}
-	if brokers := len(s.best.Brokers); s.failure == BrokerDown && s.among < brokers {
+	if brokers := len(s.best.Brokers); s.failure == brokerDown && s.among < brokers {
 		out.Notes = append(out.Notes, i18n.Textf("Failures of %d of the %d brokers were compared.", s.among, brokers))
 	}
 	return out
@@ -120,7 +120,7 @@ func (s *search) explain(out *State) {
 	case saturated && limit.Capacity > 0:
 		out.Limit, out.Why = &limit, sentences(s.whyBandwidth(t, limit), s.rewriteNote(limit))
 		if limit.Kind == result.Disk && (!limit.Busy() || s.rewritten() > 0) { // so short a run left writes in the page cache, or did not make them
-			out.Basis = Derived
+			out.Basis = byCalculation
 		}
 	case saturated:
 		out.Limit, out.Why = &limit, s.whyBusy(t, limit)
@@ -161,7 +161,7 @@ var consumerLimits = map[string]i18n.Msg{
 
 // waitsForConsumers reports whether only the deliveries of a trial were too slow, to consumers that take time.
 func (c *cluster) waitsForConsumers(t *trial) bool {
-	late := t.shortfall == ConsumersLag || (t.shortfall == Latency && t.P99 <= c.sc.SLO+t.SendDelay)
+	late := t.shortfall == consumersLag || (t.shortfall == tooSlow && t.P99 <= c.sc.SLO+t.SendDelay)
 	return late && slices.ContainsFunc(c.sys.Streams, func(s models.Stream) bool {
 		return slices.ContainsFunc(s.Consumers, func(g models.ConsumerGroup) bool { return g.Process > 0 })
 	})
@@ -187,23 +187,23 @@ func (c *cluster) whyBandwidth(t *trial, limit result.Resource) i18n.Text {
 func (c *cluster) symptom(t *trial) i18n.Text {
 	var text i18n.Text
 	switch t.shortfall {
-	case NoWrites:
+	case noWrites:
 		text = i18n.T("the cluster takes no writes")
-	case NoReads:
+	case noReads:
 		text = i18n.T("consumers receive nothing")
-	case FailedSends:
+	case failedSends:
 		text = i18n.Textf("%s %% of the sends fail or stall", figure(significant(min(100, 100*max(t.Failed, t.Unacked)/t.offered), 2)))
-	case ProducersLag:
+	case producersLag:
 		text = i18n.Textf("only %s messages/s are acknowledged", figure(round(t.Acked)))
-	case FollowersLag:
+	case followersLag:
 		text = i18n.T("followers fall behind")
-	case ConsumersLag:
+	case consumersLag:
 		text = i18n.T("consumers fall behind")
-	case PageCache:
+	case pageCacheOnly:
 		text = i18n.T("a disk falls behind")
-	case LinkFull:
+	case linkFull:
 		text = i18n.T("a link gets more than its bandwidth")
-	case Unsteady:
+	case unsteady:
 		text = i18n.T("the backlog does not settle")
 	default:
 		text = i18n.Textf("the p99 latency is at least %s ms against an SLO of %s", figure(round(float64(max(t.P99, t.EndToEnd))/float64(sim.Millisecond))), c.sc.SLO)

@@ -61,14 +61,14 @@ func MeasureRates(ctx context.Context, sc *scenarios.Scenario, sys *scenarios.Sy
 
 // saturate returns the search of the healthy cluster with enough clients, and its run at the highest rate.
 func (c *cluster) saturate(ctx context.Context) (*search, *trial, error) {
-	best := &search{cluster: c, failure: Healthy}
+	best := &search{cluster: c, failure: noFailure}
 	if c.sc.Assumed.Load {
 		best.cluster = c.withTotalClients(firstClients)
 	}
 	saturated, err := best.survey(ctx, 0)
 
 	for clients := 2 * firstClients; err == nil && c.sc.Assumed.Load && clients <= mostClients && !saturated.fillsServer(); clients *= 2 {
-		more := &search{cluster: c.withTotalClients(clients), failure: Healthy}
+		more := &search{cluster: c.withTotalClients(clients), failure: noFailure}
 		t, err := more.survey(ctx, 0)
 		if err != nil || t.Acked <= clientGain*saturated.Acked {
 			return best, saturated, err

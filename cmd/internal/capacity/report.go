@@ -47,9 +47,9 @@ type Failure string
 
 // The failures.
 const (
-	Healthy    Failure = "healthy"
-	BrokerDown Failure = "broker-down"
-	ZoneDown   Failure = "zone-down"
+	noFailure  Failure = "healthy"
+	brokerDown Failure = "broker-down"
+	zoneDown   Failure = "zone-down"
 )
 
 // Basis says where a figure comes from.
@@ -57,8 +57,8 @@ type Basis string
 
 // The bases.
 const (
-	Simulated Basis = "run"
-	Derived   Basis = "derived" // from measured bytes and the bandwidths
+	byRun         Basis = "run"
+	byCalculation Basis = "derived" // from measured bytes and the bandwidths
 )
 
 // State is the capacity of a cluster during a failure, after the failover.
@@ -92,16 +92,16 @@ type Shortfall string
 
 // The shortfalls.
 const (
-	NoWrites     Shortfall = "no-writes"
-	NoReads      Shortfall = "no-reads"
-	FailedSends  Shortfall = "failed-sends"
-	ProducersLag Shortfall = "producers-lag"
-	FollowersLag Shortfall = "followers-lag"
-	ConsumersLag Shortfall = "consumers-lag"
-	PageCache    Shortfall = "page-cache-only"
-	LinkFull     Shortfall = "link-full"
-	Unsteady     Shortfall = "unsteady"
-	Latency      Shortfall = "latency"
+	noWrites      Shortfall = "no-writes"
+	noReads       Shortfall = "no-reads"
+	failedSends   Shortfall = "failed-sends"
+	producersLag  Shortfall = "producers-lag"
+	followersLag  Shortfall = "followers-lag"
+	consumersLag  Shortfall = "consumers-lag"
+	pageCacheOnly Shortfall = "page-cache-only"
+	linkFull      Shortfall = "link-full"
+	unsteady      Shortfall = "unsteady"
+	tooSlow       Shortfall = "latency"
 )
 
 // Point is one run at a fixed rate. It is sustained if it has no shortfall. Its 99th percentiles are lower bounds.
@@ -138,7 +138,7 @@ func (r *Report) Overloaded() (names []string) {
 // isOverloaded reports whether the scenario states a load above the sustainable one. A cluster that a failure takes down
 // altogether has an outage, which is for run and audit to judge.
 func (s State) isOverloaded(load float64) bool {
-	isDown := s.Rate == 0 && s.Failure != Healthy
+	isDown := s.Rate == 0 && s.Failure != noFailure
 	return s.Headroom != nil && s.Rate < load && !isDown
 }
 
@@ -161,7 +161,7 @@ func Read(name string, data []byte) (*Report, error) {
 // noise is by how many percent two measurements of one cluster may differ if only the seed or a name has changed. After
 // a failure, these decide where the leaders move.
 func (f Failure) noise() result.Number {
-	if f == Healthy {
+	if f == noFailure {
 		return result.Int(7)
 	}
 	return result.Int(20)
@@ -177,7 +177,7 @@ func (r *Report) Results() *result.File {
 				Config: sys.Config, TraceHash: state.TraceHash, Verdict: result.Pass, Metrics: result.Metrics{"sustainable_throughput": number(state.Rate)},
 			}
 			res.Noise = result.Metrics{"sustainable_throughput": state.Failure.noise()}
-			if state.Failure == BrokerDown && sys.CatchUp != nil {
+			if state.Failure == brokerDown && sys.CatchUp != nil {
 				res.Metrics["catch_up"] = sys.CatchUp.Time
 			}
 			if sys.Sizing != nil && state.Rate < sys.Sizing.Rate {

@@ -101,25 +101,25 @@ func (c *cluster) shortfall(m *runner.Measurement, rate float64) Shortfall {
 	slack := max(runner.Tolerance*rate, float64(sim.Second)/float64(m.Window)) // at least one message
 	switch {
 	case m.Acked == 0:
-		return NoWrites
+		return noWrites
 	case m.Failed > slack/10:
-		return FailedSends
+		return failedSends
 	case m.Unacked > slack:
-		return ProducersLag
+		return producersLag
 	case m.Unreplicated > slack:
-		return FollowersLag
+		return followersLag
 	case m.Unconsumed > slack && m.Delivered == 0:
-		return NoReads
+		return noReads
 	case m.Unconsumed > slack:
-		return ConsumersLag
+		return consumersLag
 	case disk.Load() > result.Int(100):
-		return PageCache
+		return pageCacheOnly
 	case slices.ContainsFunc(m.Resources, overfull):
-		return LinkFull
+		return linkFull
 	case m.Unsteady:
-		return Unsteady
+		return unsteady
 	case m.P99 > c.sc.SLO+m.SendDelay || m.EndToEnd > c.sc.SLO+m.DeliveryDelay:
-		return Latency
+		return tooSlow
 	}
 	return ""
 }
@@ -161,7 +161,7 @@ func (s *search) next(step int) float64 {
 	}
 	high := s.above.offered
 	switch estimate := aim * s.above.carried(); {
-	case step < estimates && estimate > low/resolution && s.above.shortfall != Latency:
+	case step < estimates && estimate > low/resolution && s.above.shortfall != tooSlow:
 		return min(max(estimate, low*nudge, high/100), high/nudge)
 	case low < high/2: // back off ever faster
 		return max(high/math.Pow(1.15, float64(max(1, step*step/4))), math.Sqrt(low*high), lowestRate)

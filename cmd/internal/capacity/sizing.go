@@ -184,7 +184,7 @@ func (z *sizer) weakestAt(ctx context.Context, size int, measure func(*search) e
 	}
 	c := z.of(sc, sc.System(z.sys.Name))
 	c.name += " " + z.setting(size)
-	healthy, capacity := &search{cluster: c, failure: Healthy}, min(z.Rate, cmp.Or(z.healthy, 1))
+	healthy, capacity := &search{cluster: c, failure: noFailure}, min(z.Rate, cmp.Or(z.healthy, 1))
 	placed, err := healthy.probe(ctx, lightRate(capacity), true)
 	if err != nil {
 		return nil, err

@@ -144,14 +144,14 @@ func TestFirstWritesToManyPartitionsAreNotMeasured(t *testing.T) {
 	for _, s := range measureCase(t, "many-partitions").States {
 		assert.Greater(t, s.Bytes, int64(2*50e6), s.Failure)
 		assert.LessOrEqual(t, s.Bytes, int64(250e6), s.Failure)
-		assert.NotEqual(t, Latency, s.Shortfall, s.Failure)
+		assert.NotEqual(t, tooSlow, s.Shortfall, s.Failure)
 	}
 }
 
 func TestQuorumQueuesNeedTheirDiskTwice(t *testing.T) {
 	healthy := measureCase(t, "large-quorum-messages").States[0]
 	assert.InEpsilon(t, 100e6/2, healthy.Bytes, 0.1) // a run of a minute at a higher rate acknowledges 50 to 53 MB/s
-	assert.Equal(t, Derived, healthy.Basis)
+	assert.Equal(t, byCalculation, healthy.Basis)
 	assert.Contains(t, healthy.Why.En, "counts twice")
 }
 
@@ -162,8 +162,8 @@ duration: 1s
 streams: [{name: s, producers: [{rate: 1}], consumers: [{process: 5ms}]}]
 systems: {kafka: {version: "4.1"}}`)}
 	c.sys = c.sc.Systems[0]
-	assert.True(t, c.waitsForConsumers(&trial{Measurement: &measurement{EndToEnd: 2 * c.sc.SLO}, shortfall: Latency}))
-	assert.False(t, c.waitsForConsumers(&trial{Measurement: &measurement{P99: 2 * c.sc.SLO}, shortfall: Latency}))
+	assert.True(t, c.waitsForConsumers(&trial{Measurement: &measurement{EndToEnd: 2 * c.sc.SLO}, shortfall: tooSlow}))
+	assert.False(t, c.waitsForConsumers(&trial{Measurement: &measurement{P99: 2 * c.sc.SLO}, shortfall: tooSlow}))
 }
 
 func TestOneProducerLimitsSmallMessages(t *testing.T) {

@@ -81,7 +81,7 @@ func (r *Report) table(lang string) layout.Table {
 }
 
 func (s State) rateText() string {
-	if s.Basis == Derived {
+	if s.Basis == byCalculation {
 		return "*" + figure(s.Rate)
 	}
 	return figure(s.Rate)
@@ -110,31 +110,31 @@ func (s State) headroomText(load float64) string {
 }
 
 func (f Failure) label() i18n.Text {
-	return map[Failure]i18n.Msg{Healthy: "healthy", BrokerDown: "broker down", ZoneDown: "zone down"}[f].Text()
+	return map[Failure]i18n.Msg{noFailure: "healthy", brokerDown: "broker down", zoneDown: "zone down"}[f].Text()
 }
 
 // label names the state with what is down.
 func (s State) label() i18n.Text {
 	switch s.Failure {
-	case BrokerDown:
+	case brokerDown:
 		return i18n.Textf("without %s", s.Down[0])
-	case ZoneDown:
+	case zoneDown:
 		return i18n.Textf("without zone %s", s.Zone)
 	}
 	return s.Failure.label()
 }
 
 var shortfallLabels = map[Shortfall]i18n.Msg{
-	NoWrites: "takes no writes", NoReads: "serves no reads", FailedSends: "failed sends", ProducersLag: "waiting for acks",
-	FollowersLag: "follower lag", ConsumersLag: "consumer lag", PageCache: "disk bandwidth", Latency: "latency SLO",
-	LinkFull: "link bandwidth", Unsteady: "unsteady backlog",
+	noWrites: "takes no writes", noReads: "serves no reads", failedSends: "failed sends", producersLag: "waiting for acks",
+	followersLag: "follower lag", consumersLag: "consumer lag", pageCacheOnly: "disk bandwidth", tooSlow: "latency SLO",
+	linkFull: "link bandwidth", unsteady: "unsteady backlog",
 }
 
 func (s State) limitLabel() i18n.Text {
 	switch {
 	case s.Limit != nil:
 		return s.Limit.Label()
-	case s.Rate == 0 && s.Shortfall == ProducersLag:
+	case s.Rate == 0 && s.Shortfall == producersLag:
 		return i18n.T("some writes stall")
 	}
 	return shortfallLabels[s.Shortfall].Text()
