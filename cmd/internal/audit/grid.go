@@ -62,14 +62,8 @@ func (g *failureTable) addRow(e *auditrecord.Event) {
 		name += layout.Glue + "*"
 		g.explain("* no finding: this failure calls for monitoring or for servers elsewhere, not for a setting")
 	}
-	if e.Introduced {
-		name += layout.Glue + "+"
-		g.explain("+ only the cluster with the fixes can have this failure")
-	}
 	for k, after := range g.figures(e.WritesAfter, e.ReadsAfter, e.LostAfter, e.ExpiredAfter, e.UnplayedAfter) {
-		if e.Introduced {
-			cells[k] = after
-		} else if g.fixed && after != cells[k] {
+		if g.fixed && after != cells[k] {
 			cells[k] += " -> " + after
 		}
 	}
@@ -105,7 +99,7 @@ func (g *failureTable) figures(writes, reads result.Number, lost, expired bool, 
 
 // isLengthened reports whether the fixes add more than ten seconds to the downtime of an event.
 func isLengthened(e *auditrecord.Event) bool {
-	if e.Introduced || e.LossOnly || !e.Unplayed.IsZero() || e.Writes.IsNever() { // without writes, no read could be late
+	if e.LossOnly || !e.Unplayed.IsZero() || e.Writes.IsNever() { // without writes, no read could be late
 		return false
 	}
 	longer := func(before, after result.Number) bool {

@@ -49,7 +49,7 @@ func (s junitSuite) build() junit.Suite {
 		}
 	}
 	for i := range s.Events {
-		if e := &s.Events[i]; e.Found || !e.Unplayed.IsZero() || (!e.Introduced && !e.Inherent) {
+		if e := &s.Events[i]; e.Found || !e.Unplayed.IsZero() || !e.Inherent {
 			suite.Cases = append(suite.Cases, s.eventCase(e))
 		}
 	}
@@ -61,7 +61,7 @@ func (s junitSuite) build() junit.Suite {
 
 // showsIn reports whether a finding is about an event that is intolerable in the cluster as it is.
 func showsIn(f *auditrecord.Finding, e auditrecord.Event) bool {
-	return e.Found && !f.Introduced && slices.Contains(f.Failures, e.ID)
+	return e.Found && slices.Contains(f.Failures, e.ID)
 }
 
 // findingCase returns the case of a finding that no event shows: it follows from the files, or arises only with the fixes.

@@ -56,7 +56,7 @@ func TestJUnitFailsACaseIfTheGateFails(t *testing.T) {
 		"assumed":             {"uncertain", unread(auditrecord.Item{Name: name("conf"), Assumed: true})},
 		"over a limit":        {"loss", unread(auditrecord.Item{Name: name("conf"), OverLimit: true})},
 		"probable fault":      {"uncertain", found(auditrecord.Finding{ID: probablyBroken, Outage: result.Never})},
-		"loss with the fixes": {"loss", found(auditrecord.Finding{ID: "flush", Failures: []string{"dies"}, Introduced: true, Loss: true})},
+		"loss with the fixes": {"loss", found(auditrecord.Finding{ID: "flush", Failures: []string{"dies"}, Loss: true})},
 		"not simulated":       {"loss", func(c *auditrecord.Cluster) { c.Events[0].Unplayed = i18n.Raw("the run was invalid") }},
 		"short outage":        {"outage=30s", func(c *auditrecord.Cluster) { c.Events[0].Reads = result.Int(31) }},
 	} {

@@ -64,7 +64,6 @@ func sample() *Report {
 			{ID: "dies", Text: text("a broker crashes", "broker 崩溃"), Writes: result.Never, Reads: result.Never, Lost: true, Found: true, WritesAfter: result.Int(9)},
 			{ID: "freezes", Text: text("a broker freezes", "broker 卡死"), Writes: result.Int(30), Reads: result.Int(12), WritesAfter: result.Int(30), ReadsAfter: result.Int(12)},
 			{ID: "rack-1", Text: text("zone a loses power", "可用区 a 断电"), Writes: result.Never, WritesAfter: result.Never, Inherent: true},
-			{ID: "rolling", Text: text("rolling restart", "滚动重启"), WritesAfter: result.Int(6), Planned: true, Introduced: true},
 		},
 		Shorter: auditrecord.Advice{Change: name("request.timeout.ms=10000"), Why: text("cuts the write downtime from 30 s to 10 s", "写入中断从 30 秒缩短到 10 秒")},
 		Also: []auditrecord.Advice{{Change: name("KAFKA_MIN_INSYNC_REPLICAS=2"), At: at(7),

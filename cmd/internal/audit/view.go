@@ -153,9 +153,6 @@ func viewOf(c *auditrecord.Cluster, t translator) *view {
 		if !f.Aspect.IsZero() && slices.ContainsFunc(c.Findings, func(o auditrecord.Finding) bool { return o.Title == f.Title && o.Aspect != f.Aspect }) {
 			shown.Title = t.say("%s (%s)", f.Title, f.Aspect)
 		}
-		if f.Introduced {
-			shown.Title = t.say("%s (only with the fixes above)", shown.Title)
-		}
 		if f.Plan != nil {
 			v.Caveat = t.say(migration.Caveat)
 		}
