@@ -151,7 +151,7 @@ func (c *schedule) says(s *System, e checker.Expectation, n *node, path string) 
 	window := result.Seconds(int64(c.duration - c.warmup))
 	switch m := e.Left.Metric.Name; {
 	case slices.Contains(spans, m) && ((e.Op == checker.LessEqual && e.Low.Cmp(window) >= 0) || (e.Op == checker.Less && e.Low.Cmp(window) > 0) ||
-		e.Op == checker.In && e.Low <= 0 && e.High.Cmp(window) >= 0):
+		(e.Op == checker.In && e.Low <= 0 && e.High.Cmp(window) >= 0)):
 		c.d.fail(n.at, path, "%s: this check can never fail, because the measurement window is %s long", quoted(e.Check), c.duration-c.warmup)
 		return false
 	case slices.Contains(spans, m) && ((e.Op == checker.Greater && e.Low.Cmp(window) >= 0) ||

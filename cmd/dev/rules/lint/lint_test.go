@@ -11,6 +11,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"sort"
 	"strconv"
@@ -156,7 +157,7 @@ func checkFile(fset *token.FileSet, f *ast.File, rel string) (problems []string)
 }
 
 // floatFree: the judge's last step converts to the result's floats.
-func floatFree(rel string) bool { return strings.HasPrefix(rel, "internal/checker/") }
+func floatFree(rel string) bool { return path.Dir(rel) == "internal/checker" }
 
 // checkMapRanges finds ranges over maps that do not say why order does not matter.
 func checkMapRanges(fset *token.FileSet, files []*ast.File, root string) (problems []string) {
