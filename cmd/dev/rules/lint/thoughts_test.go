@@ -18,30 +18,41 @@ import (
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
-// firstRelease is the commit after which code counts as new, as in .ci/lint.
-const firstRelease = "efe7ec5"
+// Each rule holds for the lines that are newer than its commit.
+const (
+	firstRelease = "efe7ec5" // as in .ci/lint
+	treeMoved    = "a99d4bb9"
+)
 
-// New code has one thought on a line: && within || is in parentheses, and the header of an if or a switch has no side effect.
+// New code has one thought on a line: && within || is in parentheses, the header of an if or a switch has no side effect, and a
+// statement assigns at most two values.
 func TestOneThoughtOnALine(t *testing.T) {
 	testflag.Long(t)
-	root := repo.Path(".")
-	needHistory(t, root)
+	needHistory(t, repo.Path("."))
 
-	diff, err := exec.Command("git", "-C", root, "diff", "--no-color", "--no-prefix", "-M", "-l0", "-U0", firstRelease, "--", "*.go").Output()
-	require.NoError(t, err, "commit %s tells new lines from old ones", firstRelease)
-
-	added := addedLines(string(diff))
-	require.NotEmpty(t, added)
+	old, err := exec.Command("bash", repo.Path(".ci/moved"), firstRelease).Output()
+	require.NoError(t, err)
+	sinceRelease := linesSince(t, strings.TrimSpace(string(old)))
+	isNew := map[string]map[string]map[int]bool{parenthesise: sinceRelease, lift: sinceRelease, split: linesSince(t, treeMoved)}
 	var problems []string
-	for path, lines := range added {
-		for _, f := range crowdedLines(t, filepath.Join(root, path), nil) {
-			if lines[f.line] {
+	for path := range sinceRelease {
+		for _, f := range crowdedLines(t, repo.Path(path), nil) {
+			if isNew[f.advice][path][f.line] {
 				problems = append(problems, fmt.Sprintf("%s:%d: %s", path, f.line, f.advice))
 			}
 		}
 	}
 	slices.Sort(problems)
 	require.Empty(t, strings.Join(problems, "\n"))
+}
+
+// linesSince returns the numbers of the lines of Go that were added or changed since a commit or a tree, by file.
+func linesSince(t *testing.T, base string) map[string]map[int]bool {
+	diff, err := exec.Command("git", "-C", repo.Path("."), "diff", "--no-color", "--no-prefix", "-M", "-l0", "-U0", base, "--", "*.go").Output()
+	require.NoError(t, err, "%s tells new lines from old ones", base)
+	added := addedLines(string(diff))
+	require.NotEmpty(t, added)
+	return added
 }
 
 // needHistory skips a test in a source archive and in a shallow clone.
@@ -66,8 +77,13 @@ func f() {
 	switch x = g(); x {}
 	if x := g(); x {}
 	if err = g(); err != nil {}
+	a, b, c = x, y, z
+	a, b, c := x, y, z
+	var a, b, c = x, y, z
+	a, b = b, a
+	a, b, c := g()
 }`
-	require.Equal(t, []crowded{{3, parenthesise}, {5, lift}, {6, lift}}, crowdedLines(t, "p.go", source))
+	require.Equal(t, []crowded{{3, parenthesise}, {5, lift}, {6, lift}, {9, split}, {10, split}, {11, split}}, crowdedLines(t, "p.go", source))
 	require.Equal(t, map[string]map[int]bool{"p.go": {3: true, 7: true, 8: true}},
 		addedLines("+++ p.go\n@@ -3 +3 @@\n@@ -5,2 +4,0 @@\n@@ -9,0 +7,2 @@ func f() {\n"))
 }
@@ -75,6 +91,7 @@ func f() {
 const (
 	parenthesise = "put && within || in parentheses"
 	lift         = "move the side effect out of the header"
+	split        = "assign at most two values in one statement"
 )
 
 type crowded struct {
@@ -101,6 +118,10 @@ func crowdedLines(t *testing.T, path string, source any) (found []crowded) {
 			note(hasSideEffect(n.Init), n, lift)
 		case *ast.SwitchStmt:
 			note(hasSideEffect(n.Init), n, lift)
+		case *ast.AssignStmt:
+			note(len(n.Rhs) > 2, n, split)
+		case *ast.ValueSpec:
+			note(len(n.Values) > 2, n, split)
 		}
 	}
 	return found
