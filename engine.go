@@ -1,4 +1,6 @@
 // Package mqsim holds the source of everything that decides a result, so that builds of mqsim can be told apart.
+//
+// It may import only internal/base.
 package mqsim
 
 import (

@@ -5,6 +5,9 @@
 // by more than its budget and the noise between seeds (noise.go). So does a new kind of objection (objections.go).
 // What the runs cannot decide is named (unjudged.go). Two audits are compared failure by failure, and by the failures that they tolerate (audits.go).
 // For compare --against, it also judges sustainable rates (throughput.go), and lists the figures of both sides (benchmark.go).
+//
+// It may import internal/auditrecord and report, and what stands below those in the tree of docs/architecture.md. So a program
+// that compares results does not link the importer.
 package gate
 
 import (

@@ -4,6 +4,16 @@
 // A model builds a cluster from a typed configuration inside a world. From then on it is only
 // reached through Cluster: clients that send and receive, an operator's commands, selectors that
 // name hosts at this moment, and readers of what is served and of what the disks hold.
+//
+// It may import result, sim and internal/base.
+//
+// Each of its parts imports only those that stand lower in this list:
+//
+//	kafka, rocketmq, rabbitmq         the brokers, with their client libraries and settings
+//	blocker                           rules and causes: what keeps a client from writing or reading now
+//	workload                          the applications and their history
+//	.                                 the contract of a model, and tables of settings
+//	internal/consensus, internal/rpc  Raft as a pure state machine; requests and responses
 package models
 
 import (

@@ -29,4 +29,6 @@
 //	-mqsim.faults list   explore only these faults, separated by semicolons
 //	-mqsim.realtime      run on the wall clock
 //	-mqsim.v             print each schedule before it runs
+//
+// It may import serve, and what stands below that in the tree of docs/architecture.md.
 package mqsimtest

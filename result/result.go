@@ -4,6 +4,8 @@
 // equal bytes on any machine, so nothing here knows a wall clock, a machine or a path that the user
 // did not type. Times are seconds of virtual time. Lists are never null; what a model does not have
 // is absent; null is for what never happened or never ended.
+//
+// It may import sim and internal/base.
 package result
 
 import "cmp"

@@ -1,5 +1,8 @@
 // Package runner turns scenarios into results: one run is a scenario, a system and a seed. Runs are
 // independent of each other, so they go on in parallel; inside a run there is one thread.
+//
+// It may import internal/advice, internal/explain and scenarios, and what stands below those in the tree of
+// docs/architecture.md.
 package runner
 
 import (

@@ -1,6 +1,8 @@
 // Package scenarios is the language of mqsim and its library. Load reads a scenario strictly: every
 // problem of a file is found at once and reported with its place, what is wrong and what was
-// probably meant. What comes out are the types of faults, workload, models and verdict.
+// probably meant. What comes out are the types of faults, workload, models and checker.
+//
+// It may import internal/checker, faults and models, and what stands below those in the tree of docs/architecture.md.
 package scenarios
 
 import (

@@ -5,6 +5,8 @@
 // random source, the order of a map or the value of a pointer, and nothing computes with floating
 // point: equal scenario, seed and version give equal bytes on every machine.
 //
+// It may import only internal/base.
+//
 // # Time and order
 //
 // [Time] counts virtual nanoseconds since the start of the run. Events fire in a total order: by

@@ -3,6 +3,8 @@
 // messages. Its command line is cmd/internal/cli.
 //
 // Release builds and benchmarks use the profile release.pgo; CONTRIBUTING.md says how to renew it.
+//
+// It may import only the command line, cmd/internal/cli.
 package main
 
 import "github.com/mqsim/mqsim/cmd/internal/cli"

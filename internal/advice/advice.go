@@ -2,6 +2,8 @@
 // it improves the ledger with three seeds, holds with all seeds of the report, and trades nothing more important for that.
 //
 // The package reads scenarios and results only. The caller runs the trials.
+//
+// It may import internal/explain and scenarios, and what stands below those in the tree of docs/architecture.md.
 package advice
 
 import (

@@ -1,5 +1,7 @@
 // Package auditrecord declares the JSON of an audit, which package audit writes and the gate compares (report.go). Each cluster
 // has a Record, so that the gate need not read a sentence. The package stands apart so that users of the gate do not link the importer.
+//
+// It may import the packages that gate may import, and needs only result.
 package auditrecord
 
 import "github.com/mqsim/mqsim/result"

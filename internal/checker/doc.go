@@ -8,4 +8,13 @@
 // the rest is a violation of the broker's promise, and so most likely a bug of our engine.
 //
 // Everything here is integer arithmetic: nanoseconds, counts, and result.Number for quotients.
+//
+// It may import faults and models, and what stands below those in the tree of docs/architecture.md.
+//
+// Each of its parts imports only those that stand lower in this list:
+//
+//	.        a history -> metrics, anomalies, guarantees and expectations
+//	ledger   one outcome for each message; incidents by partition
+//	autopsy  the trace of a lost message -> its cause
+//	impact   the measures of the table, the harms that a report tells, and the problems of a run
 package checker

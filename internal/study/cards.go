@@ -1,5 +1,15 @@
 // Package study holds the interview questions with their answers, the claims of study notes, the glossary and common
 // error messages, and finds the entry that answers what a user typed. The content is in the data folder.
+//
+// It may import scenarios, and what stands below that in the tree of docs/architecture.md. It runs nothing itself.
+//
+// Each of its parts imports only those that stand lower in this list:
+//
+//	learnstate      the file with a learner's state, which learn and play share
+//	practice        a learner's state and its changes; cards and answers as the web UI gets them
+//	syllabus        the built-in scenarios and the questions by subject
+//	.               questions, claims, the glossary and error messages
+//	course, search  the lessons; the search for a question
 package study
 
 import (

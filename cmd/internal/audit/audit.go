@@ -6,6 +6,8 @@
 // objection (objections.go) is a problem. Package advice verifies the model's fixes against one problem at a time, each on top
 // of those before it (search.go, change.go). What these fixes leave can get a migration (migrations.go). A mitigation and the
 // problems that it solves make a finding (findings.go, fixes.go). Others follow from the files alone (facts.go, defects.go).
+//
+// It may import importer, exit, limits and the packages outside cmd.
 package audit
 
 import (

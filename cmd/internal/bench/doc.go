@@ -4,8 +4,8 @@
 // against plain system calls. What is compared is measured in one run, one after the other on the same
 // machine and the same disk.
 //
-//	r, err := lab.Run(ctx, lab.Options{Quick: true}, nil)
-//	lab.Table(os.Stdout, r, "en")
+//	r, err := bench.Run(ctx, bench.Options{Quick: true}, nil)
+//	bench.Table(os.Stdout, r, "en")
 //
 //	lab.go        the list of experiments, the run, space and cleaning up
 //	measure.go    how one figure is taken
@@ -13,6 +13,5 @@
 //	access.go sync.go index.go send.go topics.go cpu.go engines.go    the experiments
 //	sys_*.go      what only some operating systems have
 //
-// The package stands above the runner: it uses the clock, goroutines and the operating system, and
-// nothing that runs in a simulated world may import it.
+// It may import exit, limits and the packages outside cmd, and needs no other command.
 package bench

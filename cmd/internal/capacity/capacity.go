@@ -1,5 +1,7 @@
 // Package capacity finds the highest rate that a cluster sustains: healthy, with a broker down and with a zone down.
 // It searches with short runs at fixed rates (runner.Probe), and aims each by the resources that the last one used.
+//
+// It may import importer, exit, limits and the packages outside cmd.
 package capacity
 
 import (

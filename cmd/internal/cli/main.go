@@ -1,5 +1,7 @@
 // Package cli is the command line of mqsim, a file for each subcommand. It parses arguments and prints; everything
 // else is below it.
+//
+// It may import the other commands, and every package outside cmd.
 package cli
 
 import (

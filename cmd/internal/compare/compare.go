@@ -4,6 +4,8 @@
 // For a revision, Read reads both sides (sides.go). Judge then simulates only what differs between them: the audits of the
 // clusters (audits.go, pairs.go, unread.go), the runs of the scenarios (runs.go) and the sustainable rates (rates.go, load.go, cost.go).
 // The Outcome has one verdict, and writes the reports (outcome.go, history.go).
+//
+// It may import audit, capacity, importer, exit and the packages outside cmd, but not the command line.
 package compare
 
 import (

@@ -1,4 +1,6 @@
 // Package exit has the exit codes of mqsim, and the error that carries one from where it is decided to the end of the process.
+//
+// It may import only the packages outside cmd.
 package exit
 
 import (

@@ -3,14 +3,33 @@
 // output of the brokers' tools. The result is a Cluster: an entry of a scenario in which each value has its origin,
 // together with a Reading that says what was taken, skipped and not read.
 //
-// Reading has three steps. Files are sorted by their content (files.go). The reader of each format, a package below
-// internal, then adds servers, topics, queues and policies to a deployment (worklist.go). Last, the servers of each
+// Reading has three steps. Files are sorted by their content (files.go). The reader of each format, a package in
+// format, then adds servers, topics, queues and policies to a deployment (worklist.go). Last, the servers of each
 // cluster become one entry (cluster.go, kafka.go, rocketmq.go, rabbitmq.go).
 //
 // Nothing is executed: shell code, Helm templates, Kustomize files and Ansible's tasks are evaluated in memory. What no
 // reader took, and is not known to be harmless, is named as not read.
 //
 // Users, passwords and permissions are not read. Messages never quote a line, or a value of an unknown setting.
+//
+// It may import exit, limits and the packages outside cmd.
+//
+// Each of its parts imports only those that stand lower in this list:
+//
+//	inputs          the files and folders that a user names -> the inputs of each cluster
+//	.               files -> a deployment -> clusters -> a scenario
+//	group, unread   which servers form a cluster; what no reader took
+//	format/ansible, format/compose, format/helm, format/kube, format/terraform  a reader for each format
+//	startup         the checks with which a broker would refuse to start
+//	host            the servers that scripts and playbooks leave on a machine
+//	manifest        Kubernetes resources and their references
+//	image           a container -> its server
+//	native, nearby  the brokers' own files and their tools' output; the search for nearby files
+//	work            what readers share, and the tasks that they hand on
+//	deployment      servers, containers, networks, topics and queues as plain data
+//	product         names, versions, and the defaults of images and charts
+//	eval            evaluators of shell, sed, Jinja, Helm and Kustomize that work in memory
+//	source          places, trees, parsers, file access, diagnostics, limits
 package importer
 
 import (

@@ -1,4 +1,6 @@
 // Package limits finds the memory that this process can have, and compares it with the estimates of runs before they begin.
+//
+// It may import only the packages outside cmd.
 package limits
 
 import (

@@ -3,6 +3,8 @@
 // A request names a scenario and lists what was done to it. The answer is the changed scenario as YAML and the results of exactly
 // that text, so that a copy of it gives the same results to `mqsim run`. The server (server.go) and WebAssembly (wasm) speak the
 // same JSON.
+//
+// It may import exit, limits and the packages outside cmd, and needs no other command.
 package play
 
 import (

@@ -1,5 +1,7 @@
 // Package session runs 'mqsim serve': it starts served clusters, runs the user's command and workers or a test framework's
 // fixture against them, schedules faults, and decides the exit code. It does that once, or under many schedules.
+//
+// It may import exit, serve and the other packages outside cmd, but not the command line.
 package session
 
 import (

@@ -3,4 +3,6 @@
 //
 // If a test reports that a number differs because your change corrects a wrong result, add the line that it prints,
 // with the reason, to testdata/efe7ec5/corrected.txt.
+//
+// It may import the command line and all below it.
 package stored

@@ -4,6 +4,8 @@
 // Every run is one line of JSON. The lines of a file may stand in any order and the file may end in the
 // middle of a line: what is done is never done again, and reports sort first, so that neither the number
 // of workers nor a killed process shows in a result.
+//
+// It may import exit, limits and the packages outside cmd, and needs no other command.
 package sweep
 
 import (

@@ -1,4 +1,6 @@
 // Package verify runs a scenario in the simulation and on real brokers, and compares what the clients saw.
+//
+// It may import exit, limits and the packages outside cmd, and needs no other command.
 package verify
 
 import (

@@ -1,0 +1,2 @@
+// Package dev holds the programs and checks for contributors. They may import every package, and no other package imports them.
+package dev
