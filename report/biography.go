@@ -82,7 +82,9 @@ func copyLines(p page, st style, l language, copies []result.Copy, width int, in
 func storyLines(p page, st style, steps []result.Step, width int, indent string) {
 	wide, host, what := 0, 0, 0
 	for _, s := range steps {
-		wide, host, what = max(wide, layout.Columns(s.T.Fixed(6))), max(host, layout.Columns(s.Host)), max(what, layout.Columns(s.What))
+		wide = max(wide, layout.Columns(s.T.Fixed(6)))
+		host = max(host, layout.Columns(s.Host))
+		what = max(what, layout.Columns(s.What))
 	}
 	for _, s := range steps {
 		colour := plain

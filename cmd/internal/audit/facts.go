@@ -80,7 +80,9 @@ func (p *plan) tooFewBrokers() []auditrecord.Finding {
 			"if the cluster has more than the files show, pass --nodes.")}
 	add := func(s auditrecord.Setting, effect, change result.Text, subjects ...result.Text) {
 		if n, _ := strconv.Atoi(asWritten(s).Value); n > brokers {
-			f.Settings, f.Effects, f.Change = append(f.Settings, s), sliceutil.AppendNew(f.Effects, effect), append(f.Change, change)
+			f.Settings = append(f.Settings, s)
+			f.Effects = sliceutil.AppendNew(f.Effects, effect)
+			f.Change = append(f.Change, change)
 			for _, subject := range subjects {
 				f.Subjects = append(f.Subjects, subject.En)
 			}

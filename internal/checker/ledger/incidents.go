@@ -289,7 +289,10 @@ func (l *Ledger) describe(in *incident) result.Incident {
 			out.Clients, named[name] = append(out.Clients, name), true
 		}
 	}
-	out.Messages, out.Failed, out.Weak, out.LongestWait = sum.messages, sum.failed, sum.weak, result.Seconds(sum.wait)
+	out.Messages = sum.messages
+	out.Failed = sum.failed
+	out.Weak = sum.weak
+	out.LongestWait = result.Seconds(sum.wait)
 	if sum.worst.id != noMessage {
 		out.Example = sum.worst.id.String()
 	}

@@ -44,7 +44,9 @@ func isDiverted(h *workload.History, index *workload.Index, in *result.Incident)
 	}
 	_, to, _ := extent(in)
 	own := index.Parts(in.Partitions...)
-	stream, parts, producers := h.Parts()[append(own, 0)[0]].Stream, sliceutil.Set(own), sliceutil.Set(index.Producers(in.Clients...))
+	stream := h.Parts()[append(own, 0)[0]].Stream
+	parts := sliceutil.Set(own)
+	producers := sliceutil.Set(index.Producers(in.Clients...))
 	elsewhere := 0
 	for _, id := range h.Acked[sort.Search(len(h.Acked), func(i int) bool { return h.Send(h.Acked[i]).Done > to-sim.Second }):] {
 		switch s := h.Send(id); {
@@ -82,7 +84,9 @@ func successes(h *workload.History, index *workload.Index, in *result.Incident, 
 		owner int
 		part  uint32
 	}
-	owners, parts, counts := index.Groups(in.Subscriber), sliceutil.Set(index.Parts(in.Partitions...)), map[route]int64{}
+	owners := index.Groups(in.Subscriber)
+	parts := sliceutil.Set(index.Parts(in.Partitions...))
+	counts := map[route]int64{}
 	count := func(owner int, part uint32) {
 		if parts[part] {
 			counts[route{owner, part}]++

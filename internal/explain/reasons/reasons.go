@@ -113,7 +113,9 @@ func (s *Explainer) Pauses(endings []checker.Ending) {
 // reason words a cause for the version that ran.
 func (s *Explainer) reason(c blocker.Cause, from, to sim.Time) result.Reason {
 	r, version := c.Reason(), s.Settings.Version()
-	r.From, r.To, r.Source = result.Seconds(from), result.Seconds(to), cited.In(s.r.Model, version, r.Source)
+	r.From = result.Seconds(from)
+	r.To = result.Seconds(to)
+	r.Source = cited.In(s.r.Model, version, r.Source)
 	if q := s.Settings.Table().FindQuirk(c.Quirk); q != nil && q.FixedAfter(version) != "" {
 		r.Text = i18n.Textf("%s; this defect is fixed in version %s", r.Text, q.FixedAfter(version))
 	}

@@ -127,7 +127,9 @@ func (s share) canJoin(o share) bool {
 }
 
 func (s *share) join(o share) {
-	s.parts, s.size, s.groups = slices.Concat(s.parts, o.parts), s.size+o.size, sliceutil.AppendNew(slices.Clip(s.groups), o.groups...)
+	s.parts = slices.Concat(s.parts, o.parts)
+	s.size = s.size+o.size
+	s.groups = sliceutil.AppendNew(slices.Clip(s.groups), o.groups...)
 	s.overlaps = s.overlaps || o.overlaps
 }
 
