@@ -46,7 +46,7 @@ type execution struct {
 	cutShort             string // the setting that ended the drain before everybody can be expected to be done
 	lost                 []sim.MsgID
 	vanished             []sim.MsgID        // see workload.History.Vanished
-	surviving            map[sim.MsgID]bool // see verdict.Input.Surviving
+	surviving            map[sim.MsgID]bool // see checker.Input.Surviving
 	start                runview.Placement
 	behind               []int64             // models.Replicated.Behind by step of the series
 	recorder             *playback.Recorder  // nil: the result gets no picture

@@ -88,7 +88,7 @@ func (x *execution) input() *checker.Input {
 	return in
 }
 
-// promisesByProducer returns verdict.Input.PromisesOf. A producer has a table if its messages stay in its own stream.
+// promisesByProducer returns checker.Input.PromisesOf. A producer has a table if its messages stay in its own stream.
 func (x *execution) promisesByProducer() func(producer int) []models.Promise {
 	c, ok := x.cluster.(models.StreamPromiser)
 	if !ok || x.live != nil || len(x.sys.Streams) < 2 {

@@ -21,7 +21,7 @@ import (
 //	then, until its end: kind (1 byte), ticks since the last one, connection, and by kind
 //	  b begun      wall clock in milliseconds since 1970
 //	  o opened     door from 0
-//	  f frame      length, bytes of the request; see gate.Redactor
+//	  f frame      length, bytes of the request; see gateway.Redactor
 //	  c closed
 //	  x ordered    length, text of a command
 //	  s scheduled  the same, for a command whose outcome is not awaited

@@ -24,7 +24,7 @@ const revision = 6
 // head says what a session serves. Equal heads and equal inputs give equal sessions.
 type head struct {
 	// Revision is 0 in recordings from before faults had keys (see legacySpec), and below 2 in those from before
-	// new topics were usable at once (see gate.Options.Legacy). Below 3, an optional fault without effect is invalid.
+	// new topics were usable at once (see gateway.Options.Legacy). Below 3, an optional fault without effect is invalid.
 	// Below 4, a fault cannot name a client that has yet to connect. Below 5, Kafka offers no Fetch with topic IDs.
 	// Below 6, the head and the frames have passwords.
 	Revision int      `json:"revision,omitempty"`

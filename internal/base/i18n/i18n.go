@@ -24,7 +24,7 @@ import (
 // Package-level tables hold Msg rather than Text, so that the catalogue is read only when it is needed.
 type Msg string
 
-// entries returns the unparsed entries of the catalogue by their first lines, which package extract writes as msgid and
+// entries returns the unparsed entries of the catalogue by their first lines, which package translations writes as msgid and
 // the quoted message. Parsing all of them takes longer than most commands do. A message that is in several files has the
 // same translation in each.
 var entries = sync.OnceValue(func() map[string]string {

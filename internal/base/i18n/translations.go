@@ -13,7 +13,7 @@ func Translations(file string) map[Msg]string {
 	found := map[Msg]string{}
 	for line := range strings.Lines(string(data)) {
 		if quoted, ok := strings.CutPrefix(line, "msgid "); ok {
-			id, _ := strconv.Unquote(strings.TrimSpace(quoted)) // package extract has quoted it
+			id, _ := strconv.Unquote(strings.TrimSpace(quoted)) // package translations has quoted it
 			if text := chinese(Msg(id)); id != "" && text != "" {
 				found[Msg(id)] = text
 			}

@@ -46,7 +46,7 @@ type Gateway struct {
 	*gateway.Net
 	c       *model.Cluster
 	apis    map[kmsg.Key]*api
-	legacy  bool // see gate.Options
+	legacy  bool // see gateway.Options
 	account account
 
 	truncated int // see Truncated
@@ -64,7 +64,7 @@ type Gateway struct {
 	protocolTypes map[string]string // of groups; none for one that has only committed offsets
 	subscriptions map[groupMember]subscription
 
-	redacted    bool // see gate.Options
+	redacted    bool // see gateway.Options
 	users       map[string]string
 	credentials map[scramUser]scram.StoredCredentials
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/mqsim/mqsim/serve/gateway"
 )
 
-// Redact returns a frame without its SASL token or salted passwords; see gate.Redactor.
+// Redact returns a frame without its SASL token or salted passwords; see gateway.Redactor.
 func (g *Gateway) Redact(id uint32, frame []byte) []byte {
 	var l login
 	if c, isOpen := g.SpeakerOf(id).(*conn); isOpen {

@@ -6,7 +6,7 @@ import (
 	"github.com/mqsim/mqsim/serve/gateway"
 )
 
-// Redact returns a frame without the secret of connection.start-ok, secure-ok or update-secret; see gate.Redactor.
+// Redact returns a frame without the secret of connection.start-ok, secure-ok or update-secret; see gateway.Redactor.
 func (g *Gateway) Redact(_ uint32, b []byte) []byte {
 	f, ok := readFrame(b)
 	if !ok || f.kind != frameMethod || f.channel != 0 {

@@ -1,5 +1,5 @@
 // Package rocketmq lets real RocketMQ clients talk to a simulated cluster: the half of package serve that knows the remoting
-// protocol, see package gate.
+// protocol, see package gateway.
 //
 //	command.go       the encoding of commands
 //	redact.go        signed commands as they are recorded

@@ -11,7 +11,7 @@ import (
 // signature is the field that a client with ACL credentials adds to each request, beside AccessKey and SecurityToken (AclClientRPCHook).
 const signature = "Signature"
 
-// Redact returns a signed command without its credentials, which no server checks; see gate.Redactor.
+// Redact returns a signed command without its credentials, which no server checks; see gateway.Redactor.
 func (*Gateway) Redact(_ uint32, frame []byte) []byte {
 	if len(frame) < 4 {
 		return frame

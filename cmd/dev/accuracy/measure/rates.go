@@ -26,7 +26,7 @@ import (
 	"github.com/mqsim/mqsim/scenarios"
 )
 
-// This file runs the comparison's setups under the loads of package throughput. It takes every parameter from the scenario that the
+// This file runs the comparison's setups under the loads of package rates. It takes every parameter from the scenario that the
 // simulation runs.
 
 // warmSeconds is the time under load after which the compilers of a model's brokers and clients have done most of their work.

@@ -28,7 +28,7 @@ type Kafka struct {
 // RocketMQ is a RocketMQ cluster.
 type RocketMQ struct {
 	Brokers, NameServers, Controllers []*deployment.Machine
-	Mode                              string // see deploy.RocketMode
+	Mode                              string // see deployment.RocketMode
 	Simulated                         int    // the number of NameServers that are simulated
 	Version                           string
 	VersionAssumed                    bool

@@ -6,7 +6,7 @@ import (
 )
 
 // This file has the subjects of checks that readers describe. Those that need more than this package are image.Server,
-// host.Installation and the clusters of package check.
+// host.Installation and the clusters of package startup.
 
 // ComposeProject is a Compose project with the servers among its services.
 type ComposeProject struct {

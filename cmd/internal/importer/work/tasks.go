@@ -11,7 +11,7 @@ type List interface {
 	// Add has a task read. The list is worked off depth first, so when Add returns, the Deployment has what the task
 	// yields. That keeps the servers in the order of the files, and lets a wrapper see whether it has deployed anything.
 	Add(Task)
-	// Check has the checks for the type of a subject run on it; see package check.
+	// Check has the checks for the type of a subject run on it; see package startup.
 	Check(subject any)
 }
 

@@ -43,7 +43,7 @@ func (c *client) reaches(server string) bool {
 	return c.run.serves(server) && !c.run.cuts[sandbox.Link{From: c.host, To: server}] && !c.run.cuts[sandbox.Link{From: server, To: c.host}]
 }
 
-// unreachable is verdict.Input.Unreachable.
+// unreachable is checker.Input.Unreachable.
 func (r *run) unreachable(group int, part uint32, from, to sim.Time) (total sim.Time) {
 	if names := r.spec.Named(""); int(part) < len(names) {
 		for _, p := range r.unread[reading{group, names[part]}] {
