@@ -86,7 +86,7 @@ func TestDiskError(t *testing.T) {
 	require.True(t, byName["all"].TookHold, "more calls fail than before")
 	require.EqualValues(t, 1, byName["all"].Touched)
 	require.False(t, byName["nowhere"].TookHold)
-	require.Equal(t, "no file on s1 currently matches *.index", byName["nowhere"].Text)
+	require.Equal(t, "no file on s1 currently matches *.index", byName["nowhere"].Text.En)
 }
 
 func TestDiskErrorOfAFullDisk(t *testing.T) {
@@ -159,6 +159,6 @@ func TestOneOfTwoDisksIsHit(t *testing.T) {
 	h := b.w.HostNamed("s1")
 	require.False(t, h.Disk(0).WouldStall(sim.OpSync, "log"))
 	require.True(t, h.Disk(1).WouldStall(sim.OpSync, "log"))
-	require.Equal(t, "s1 has no disk 2", b.in.Windows[1].Text)
+	require.Equal(t, "s1 has no disk 2", b.in.Windows[1].Text.En)
 	require.False(t, b.in.Windows[1].TookHold)
 }

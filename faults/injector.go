@@ -24,8 +24,7 @@ type Window struct {
 	Absorbed  bool // it hit something that was already in that state
 	Permanent bool
 	Touched   int64
-	Text      string // why it did not take hold; an operation's answer
-	TextZH    string // Text in Chinese
+	Text      i18n.Text // why it did not take hold; an operation's answer
 	MustFail  bool
 	OK        bool // an operation's answer
 	Answered  bool
@@ -34,11 +33,6 @@ type Window struct {
 	// Op is the operation as written; nil for a fault.
 	Op *Operation
 }
-
-// Message returns Text in both languages.
-func (w *Window) Message() i18n.Text { return i18n.Text{En: w.Text, Zh: w.TextZH} }
-
-func (w *Window) setText(t i18n.Text) { w.Text, w.TextZH = t.En, t.Zh }
 
 // Injector replays a schedule of faults and operations on a world. It asks the world whether a
 // fault took hold and never tells a model that one is on.
@@ -225,7 +219,7 @@ func (in *Injector) inject(s *Spec) {
 			return
 		}
 		win := &Window{Name: s.Name, Action: s.Action, From: in.w.Now(), To: in.w.Now()}
-		win.setText(i18n.ErrorText(err))
+		win.Text = i18n.ErrorText(err)
 		in.Windows = append(in.Windows, win)
 		return
 	}
@@ -258,7 +252,7 @@ func (in *Injector) start(s *Spec, act action, t target) {
 	in.begun[s.Name] = true
 	e := act.apply(in, s, t)
 	win.TookHold, win.Absorbed = e.took, e.absorbed
-	win.setText(e.text)
+	win.Text = e.text
 	x := &held{win: win, effect: e, spec: s, target: t}
 	in.active = append(in.active, x)
 	in.w.Emit(first(t.hosts), "fault-start", "", s.Name)

@@ -68,7 +68,7 @@ func TestSelectorThatMatchesNobodyDoesNotTakeHold(t *testing.T) {
 	b := newBench(t, []faults.Spec{{Name: "x", Action: "kill", At: at(second), Selector: sel(t, "coordinator")}}, nil)
 	b.to(2 * second)
 	require.False(t, b.in.Windows[0].TookHold)
-	require.Contains(t, b.in.Windows[0].Text, "matches no host")
+	require.Contains(t, b.in.Windows[0].Text.En, "matches no host")
 }
 
 func TestOptionalSelectorThatMatchesNobodyIsNothing(t *testing.T) {
@@ -165,7 +165,7 @@ func TestOperationsAreAnsweredAndCanBeRefused(t *testing.T) {
 	})
 	b.to(20 * second)
 	require.False(t, b.in.Windows[0].OK)
-	require.Equal(t, "403 forbidden", b.in.Windows[0].Text)
+	require.Equal(t, "403 forbidden", b.in.Windows[0].Text.En)
 	roll := b.in.Windows[1]
 	require.True(t, roll.OK && roll.Answered)
 	require.EqualValues(t, 3*second+2*second, roll.To-roll.From, "three boots and two pauses")

@@ -79,7 +79,7 @@ func TestActionsDoWhatTheyDeclare(t *testing.T) {
 			f := loadFault(t, action, selector)
 			f.Duration = 5 * sim.Second
 			w, window := injectIntoToy(f)
-			require.True(t, window.TookHold, window.Text)
+			require.True(t, window.TookHold, window.Text.En)
 
 			host := w.HostNamed(window.Hosts[0])
 			ended := !host.Services()[0].Running()

@@ -175,7 +175,7 @@ func TestResetBreaksOnceAndRefuses(t *testing.T) {
 	b.to(18 * second)
 	require.False(t, b.w.Net.WouldRefuse(p, s1, sim.PortClient))
 	require.False(t, b.named(t, "idle").TookHold)
-	require.Equal(t, "there is no connection to reset", b.named(t, "idle").Text)
+	require.Equal(t, "there is no connection to reset", b.named(t, "idle").Text.En)
 	b.to(60 * second)
 	require.Zero(t, d.History().Open())
 }
@@ -188,7 +188,7 @@ func TestClientCrashReturnsAsANewOne(t *testing.T) {
 	b.to(7 * second)
 	svc := b.w.HostNamed("producer-0").Service(models.ClientService)
 	require.False(t, svc.Running())
-	require.Equal(t, "s1 is not a client", b.named(t, "server").Text)
+	require.Equal(t, "s1 is not a client", b.named(t, "server").Text.En)
 	require.False(t, b.named(t, "server").TookHold)
 	require.True(t, b.runs("s1"))
 	b.to(12 * second)

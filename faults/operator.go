@@ -60,7 +60,7 @@ func (in *Injector) operate(o *Operation, then func()) {
 	in.w.Emit(nil, "operation-start", "", o.Do)
 	answer := func(a models.OpAnswer) {
 		win.To, win.OK, win.Answered = in.w.Now(), a.OK, true
-		win.setText(a.Message())
+		win.Text = a.Message()
 		in.w.EmitDetail(nil, "operation-end", "", sim.Detailf("%s: %s", o.Do, a.Detail()))
 		if then != nil {
 			then()

@@ -34,13 +34,13 @@ func TestWipeAndRejoin(t *testing.T) {
 	b.to(10 * second)
 	w := b.named(t, "wipe")
 	require.True(t, w.Answered && w.OK)
-	require.Equal(t, "2 hosts", w.Text)
+	require.Equal(t, "2 hosts", w.Text.En)
 	require.EqualValues(t, 2*second, w.To-w.From, "two boots, one after the other")
 	require.Less(t, b.w.HostNamed("s1").Disk(0).FS().Open("log").Size(), int64(5000), "a new file")
 	b.to(30 * second)
 	off := b.named(t, "off")
 	require.False(t, off.OK)
-	require.Equal(t, "s1 is powered off", off.Text)
+	require.Equal(t, "s1 is powered off", off.Text.En)
 }
 
 func TestOperatorOfClients(t *testing.T) {
@@ -55,16 +55,16 @@ func TestOperatorOfClients(t *testing.T) {
 	svc := b.w.HostNamed("producer-0").Service(models.ClientService)
 	b.to(7 * second)
 	require.True(t, svc.Paused())
-	require.Equal(t, "producer-0 is already paused", b.named(t, "twice").Text)
+	require.Equal(t, "producer-0 is already paused", b.named(t, "twice").Text.En)
 	b.to(12 * second)
 	require.False(t, svc.Paused())
-	require.Equal(t, "producer-0 is not paused", b.named(t, "again").Text)
+	require.Equal(t, "producer-0 is not paused", b.named(t, "again").Text.En)
 	old := svc.Proc()
 	b.to(21 * second)
 	require.NotSame(t, old, svc.Proc(), "another process")
 	require.True(t, svc.Running())
 	b.to(59 * second)
-	require.Equal(t, "s1 is not a client", b.named(t, "server").Text)
+	require.Equal(t, "s1 is not a client", b.named(t, "server").Text.En)
 	for _, name := range []string{"pause", "resume", "restart"} {
 		require.True(t, b.named(t, name).OK, name)
 	}
@@ -109,7 +109,7 @@ func TestAPartOfAProcess(t *testing.T) {
 	require.True(t, w.Running() && w.Paused())
 	b.to(30 * second)
 	require.False(t, w.Paused())
-	require.Equal(t, "s1 is not currently running the process worker(b)", b.named(t, "none").Text)
+	require.Equal(t, "s1 is not currently running the process worker(b)", b.named(t, "none").Text.En)
 	require.False(t, b.named(t, "none").TookHold)
 	require.True(t, b.runs("s1"))
 }

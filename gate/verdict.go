@@ -69,14 +69,10 @@ func (v *verdictChange) text() i18n.Text {
 // addReason appends the first reason for the verdict.
 func (v *verdictChange) addReason(text i18n.Text) i18n.Text {
 	if r := v.result; r != nil && len(r.Invalid) > 0 {
-		why := i18n.Raw(r.Invalid[0])
-		if len(r.InvalidZH) > 0 {
-			why.Zh = r.InvalidZH[0]
-		}
-		return i18n.Textf(colon, text, why)
+		return i18n.Textf(colon, text, r.InvalidTexts()[0])
 	}
 	if failed := v.run.Failed; len(failed) > 0 {
-		return i18n.Textf("%s: %s was %s", text, failed[0].Check, i18n.Text{En: failed[0].Actual, Zh: failed[0].ActualZH})
+		return i18n.Textf("%s: %s was %s", text, failed[0].Check, failed[0].ActualText())
 	}
 	return text
 }

@@ -38,8 +38,8 @@ type Cure struct {
 	UpgradesClients bool
 	// TradeOff is what the change costs, whether or not a run shows it.
 	TradeOff i18n.Text
-	// EN and ZH are the note: the conditions that make the change safe, and what else has to be done; "" if nothing.
-	EN, ZH string
+	// Note has the conditions that make the change safe, and what else has to be done.
+	Note i18n.Text
 	// Action, if set, says in words what is done: "running 4 consumers instead of 1".
 	Action i18n.Text
 	// Companion, if set, is added when the change alone causes one of the problems that the companion is against.
@@ -133,15 +133,15 @@ func (c Cure) Only(set []string) Cure {
 			c.RaisesLimit, c.Detections = c.RaisesLimit || part.RaisesLimit, append(c.Detections, part.Detections...)
 			ids = append(ids, part.ID)
 			add(&tradeOffs, part.TradeOff)
-			add(&notes, i18n.Text{En: part.EN, Zh: part.ZH})
+			add(&notes, part.Note)
 		}
 	}
 	if !slices.Contains(ids, c.ID) {
 		c.ID = cmp.Or(ids...)
 	}
-	c.TradeOff, c.EN, c.ZH = i18n.Join(tradeOffs, "; "), "", ""
+	c.TradeOff, c.Note = i18n.Join(tradeOffs, "; "), i18n.Text{}
 	for _, note := range notes {
-		c.EN, c.ZH = strings.TrimSpace(c.EN+" "+note.En), c.ZH+note.Zh
+		c.addNote(note)
 	}
 	return c
 }
@@ -162,8 +162,13 @@ func (c Cure) Given(needs ...string) Cure {
 
 // Noting returns the Cure with a further note on how to apply it safely. Every report prints it, so keep it short.
 func (c Cure) Noting(note i18n.Msg) Cure {
-	c.EN, c.ZH = strings.TrimSpace(c.EN+" "+note.In("en")), c.ZH+note.In("zh")
+	c.addNote(note.Text())
 	return c
+}
+
+// addNote appends a sentence. Chinese has no space between sentences.
+func (c *Cure) addNote(note i18n.Text) {
+	c.Note = i18n.Text{En: strings.TrimSpace(c.Note.En + " " + note.En), Zh: c.Note.Zh + note.Zh}
 }
 
 // Outlasting returns the Cure with RaisesLimit set.

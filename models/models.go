@@ -341,10 +341,9 @@ type Promise struct {
 	Cause  string    // a loss cause of the judge, or an anomaly (duplicate, reordered, phantom, skipped)
 	Class  LossClass // allowed or known
 	By     string    // the setting (acks=1) or the id of the defect (KIP-966)
-	Why    string    // one sentence with its source
+	Why    i18n.Text // one sentence
 	Status uint8     // if set, the line is about messages alone that were answered with this one of Cluster.Statuses
-	// ZH is Why in Chinese, Source where the rule is written.
-	ZH, Source string
+	Source string    // where the rule is written
 	// Needs is what must have happened to a message for the line to hold, beside the cause: words from below, and such as
 	// engines say where it happens (sim.Mishap, sim.World.Note): the setting by which a server answered early, the name of
 	// a quirk whose code ran.
@@ -413,8 +412,8 @@ type Rule struct {
 	Metric string // write_outage, read_outage, lost, duplicates, p99, amplification ...
 	// Ended limits the rule to runs in which an outage ended so, in the words of a result: "ISR shrank".
 	Ended  string
-	EN, ZH string // one sentence each
-	Source string // file, KIP or manual section
+	Text   i18n.Text // one sentence
+	Source string    // file, KIP or manual section
 }
 
 // LossClass is the judge's second level.

@@ -56,7 +56,7 @@ const (
 
 // Allow returns a line that attributes an outcome to a setting, provided that the run shows the evidence in needs.
 func Allow(setting, source string, why i18n.Msg, needs ...string) Promise {
-	return Promise{Class: Allowed, By: setting, Why: string(why), ZH: why.Text().Zh, Source: source, Needs: needs}
+	return Promise{Class: Allowed, By: setting, Why: why.Text(), Source: source, Needs: needs}
 }
 
 // Defect returns a line that attributes an outcome to a known defect, provided that the run shows the evidence in needs.
@@ -103,10 +103,9 @@ type Filter interface {
 }
 
 // Sentence returns the reason followed by its source.
-func (p *Promise) Sentence() string { return withSource(p.Why, p.Source, "en") }
-
-// SentenceZH is Sentence in Chinese, or "" if the line has no translation.
-func (p *Promise) SentenceZH() string { return withSource(p.ZH, p.Source, "zh") }
+func (p *Promise) Sentence() i18n.Text {
+	return i18n.Text{En: withSource(p.Why.En, p.Source, "en"), Zh: withSource(p.Why.Zh, p.Source, "zh")}
+}
 
 //mqsim:typography the source goes before the full stop
 func withSource(why, source, lang string) string {

@@ -115,7 +115,7 @@ func (r *Resolved) add(s Section, entries Settings, path string) []Problem {
 		}
 		text, n, err := set.parse(r.version, e.Value)
 		if instead := r.table.Instead[e.Name+"="+strings.TrimSpace(e.Value)]; err != nil && instead != "" {
-			report(e, e.At, false, "", "%s", i18n.Msg(instead))
+			report(e, e.At, false, "", "%s", instead)
 			continue
 		}
 		if err != nil {
@@ -149,7 +149,7 @@ const mostHints = 500
 // is wrong, the manual has it. A hint is looked for if one is wanted.
 func (r *Resolved) unknown(s Section, name, value string, wanted bool) (hint string, text i18n.Text, idle bool) {
 	if instead := r.table.Instead[name]; instead != "" {
-		return "", i18n.Textf("this setting is not used in a scenario; %s", i18n.Msg(instead)), false
+		return "", i18n.Textf("this setting is not used in a scenario; %s", instead), false
 	}
 	if r.table.Idle.Has(s, name) {
 		return "", r.table.idleText(s, name, value), true

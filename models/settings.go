@@ -98,12 +98,11 @@ type Setting struct {
 	Kept bool
 	// Sizes reads a KindBytes as the manual's file may also have it (2GB); nil: whole bytes only.
 	Sizes    func(version, text string) (n int64, ok bool)
-	OnlyWith string // "coordination=kraft": without effect under another value of that topology key
-	Effect   bool   // false: accepted, without effect here (a warning)
-	Served   bool   // it has an effect on external clients only
-	Doc      string // one sentence
-	DocZH    string // the same in Chinese
-	Source   string // where the manual or the code says so
+	OnlyWith string   // "coordination=kraft": without effect under another value of that topology key
+	Effect   bool     // false: accepted, without effect here (a warning)
+	Served   bool     // it has an effect on external clients only
+	Doc      i18n.Msg // one sentence
+	Source   string   // where the manual or the code says so
 }
 
 // Quirk is a historical behaviour of a model that a scenario can switch on or off by name.
@@ -112,8 +111,7 @@ type Quirk struct {
 	Where  []QuirkRange // where it is the version's own behaviour
 	Built  bool         // whether both sides of the switch are built here
 	Client bool         // whether it is in the client library
-	Doc    string
-	DocZH  string
+	Doc    i18n.Msg
 	Source string
 }
 
@@ -128,15 +126,15 @@ type VersionLine struct {
 	Name  string // 3.9
 	Last  string // the patch that the name alone stands for
 	Built bool   // false: known to the table, not built yet
-	Doc   string
-	DocZH string
+	Doc   i18n.Msg
 }
 
 // Word is a name with its one-sentence meaning: a selector role, an event, a metric.
 type Word struct {
-	Name, Doc, DocZH string
-	Arg              string // roles: what stands in brackets: partition, group (of brokers), member (consumer group); "" = nothing
-	NotBuilt         bool
+	Name     string
+	Doc      i18n.Msg
+	Arg      string // roles: what stands in brackets: partition, group (of brokers), member (consumer group); "" = nothing
+	NotBuilt bool
 }
 
 // Table is all that a loader needs to know about a model. It is data: no engine is touched by it.
@@ -161,8 +159,7 @@ type Table struct {
 	// Gone has, for the idle settings that were removed, the first version without them.
 	Gone map[string]string
 	// Instead says how a scenario puts what the manual calls by a name (broker.id) or by a value (ha-mode=quorum).
-	// The values are messages of the catalogue.
-	Instead  map[string]string
+	Instead  map[string]i18n.Msg
 	Quirks   []Quirk
 	Roles    []Word // words of selectors beside primary, replica and coordinator
 	Events   []Word // words of when: beside those of every model
@@ -172,10 +169,8 @@ type Table struct {
 	Hosts func(*Resolved) []string
 	// Groups are the names of the broker groups of an entry (a, b ...); nil where there are none.
 	Groups func(*Resolved) []string
-	// Nobody says why no host can ever answer to a role in this entry; "" = somebody may. May be nil.
-	Nobody func(set *Resolved, streams []Stream, role, arg string) string
-	// NobodyText is Nobody in both languages. May be nil.
-	NobodyText func(set *Resolved, streams []Stream, role, arg string) i18n.Text
+	// Nobody says why no host can ever answer to a role in this entry; it is empty if one may. May be nil.
+	Nobody func(set *Resolved, streams []Stream, role, arg string) i18n.Text
 	// IgnoresPolicy says whether a queue with some settings ignores a policy. Only a model with policies has it.
 	IgnoresPolicy func(queue *Resolved, policy Settings) bool
 	// Processes are the words of process: beside server.
@@ -195,11 +190,9 @@ type Pos struct {
 type Problem struct {
 	Pos  Pos
 	Path string // below the system entry: topic.replication.factor
-	Text string
-	// TextZH is Text in Chinese, "" if there is no translation.
-	TextZH string
-	Hint   string // nearest valid word, "" = none
-	Warn   bool
+	Text i18n.Text
+	Hint string // nearest valid word, "" = none
+	Warn bool
 }
 
 // Entry is one setting as the user wrote it.

@@ -3,8 +3,9 @@ package models
 import (
 	"testing"
 
-	"github.com/mqsim/mqsim/sim"
 	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/sim"
 )
 
 func TestCompareVersions(t *testing.T) {
@@ -91,7 +92,7 @@ func TestResolveProblems(t *testing.T) {
 	_, problems := Resolve(toy, sys)
 	var got []string
 	for _, p := range problems {
-		s := p.Path + ": " + p.Text
+		s := p.Path + ": " + p.Text.En
 		if p.Hint != "" {
 			s += " (" + p.Hint + "?)"
 		}
@@ -111,7 +112,7 @@ func TestResolveProblems(t *testing.T) {
 	}, got)
 	r, problems := Resolve(toy, &System{Version: "3.0"})
 	require.Nil(t, r)
-	require.Equal(t, "toy 3.0 is not implemented yet", problems[0].Text)
+	require.Equal(t, "toy 3.0 is not implemented yet", problems[0].Text.En)
 }
 
 func TestQuirks(t *testing.T) {

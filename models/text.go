@@ -45,12 +45,9 @@ func (a OpAnswer) Message() i18n.Text { return a.Detail().Text() }
 
 // With returns the problem with a message.
 func (p Problem) With(t i18n.Text) Problem {
-	p.Text, p.TextZH = t.En, t.Zh
+	p.Text = t
 	return p
 }
-
-// Message returns the text of the problem in both languages.
-func (p Problem) Message() i18n.Text { return i18n.Text{En: p.Text, Zh: p.TextZH} }
 
 // Detail returns the path and the text of the problem, for the answer to an operation.
 func (p Problem) Detail() sim.Detail {
@@ -60,40 +57,5 @@ func (p Problem) Detail() sim.Detail {
 // problemText formats as English with fmt, and in either language with i18n.
 type problemText struct{ p Problem }
 
-func (t problemText) String() string  { return t.p.Text }
-func (t problemText) Text() i18n.Text { return t.p.Message() }
-
-// Doc returns a message for a string field of a [Table]. It does not read the catalogue; Translate does.
-func Doc(msg i18n.Msg) string { return string(msg) }
-
-// Translate fills every empty DocZH from the catalogue, derives Nobody from NobodyText, and returns t.
-// A model calls it once, before it hands out its table.
-func (t *Table) Translate() *Table {
-	fill := func(en string, zh *string) {
-		if *zh == "" && en != "" {
-			*zh = i18n.Msg(en).In("zh")
-		}
-	}
-	for _, list := range [][]Setting{t.Topology, t.Settings} {
-		for i := range list {
-			fill(list[i].Doc, &list[i].DocZH)
-		}
-	}
-	for _, list := range [][]Word{t.Roles, t.Events, t.Metrics, t.Processes} {
-		for i := range list {
-			fill(list[i].Doc, &list[i].DocZH)
-		}
-	}
-	for i := range t.Quirks {
-		fill(t.Quirks[i].Doc, &t.Quirks[i].DocZH)
-	}
-	for i := range t.Versions {
-		fill(t.Versions[i].Doc, &t.Versions[i].DocZH)
-	}
-	if t.NobodyText != nil {
-		t.Nobody = func(set *Resolved, streams []Stream, role, arg string) string {
-			return t.NobodyText(set, streams, role, arg).En
-		}
-	}
-	return t
-}
+func (t problemText) String() string  { return t.p.Text.En }
+func (t problemText) Text() i18n.Text { return t.p.Text }

@@ -12,9 +12,9 @@ type Wait struct {
 	// Kind is the kind of part that the wait is in a result; "": silence behind a deadline, and behind a pause ask if a client made it
 	// and recovery if a server did.
 	Kind string
-	// EN and ZH go on behind a length of time: "until ZooKeeper ended the session of %s". %s is whom it concerned, or in a pause who
-	// made it. "" where a pause needs no words of its own.
-	EN, ZH string
+	// Text goes on behind a length of time: "until ZooKeeper ended the session of %s". %s is whom it concerned, or in a pause who
+	// made it. It is empty where a pause needs no words of its own.
+	Text i18n.Text
 	// Again says that whom it concerned is asked once more behind it: while he was cut off or dead, to wait less would not have helped.
 	Again bool
 	// Rule is the broker's rule behind it, if it surprises. %s is the value of the setting. With Ended it also explains outages that
@@ -22,15 +22,15 @@ type Wait struct {
 	Rule Rule
 }
 
-// Says returns the wait with a message of the catalogue as its EN and ZH.
+// Says returns the wait with a message of the catalogue as its Text.
 func (w Wait) Says(msg i18n.Msg) Wait {
-	w.EN, w.ZH = string(msg), msg.In("zh")
+	w.Text = msg.Text()
 	return w
 }
 
-// Says returns the rule with a message of the catalogue as its EN and ZH.
+// Says returns the rule with a message of the catalogue as its Text.
 func (r Rule) Says(msg i18n.Msg) Rule {
-	r.EN, r.ZH = string(msg), msg.In("zh")
+	r.Text = msg.Text()
 	return r
 }
 

@@ -29,7 +29,7 @@ func WriteBiography(w io.Writer, b *result.Biography, format string, o Options) 
 			heading = i18n.Msg("EXPIRED OR DELETED: %s, %s")
 		}
 		p.line(st.paint(bad, l.say(heading, b.Cause, l.judged(b.Class, b.By))))
-		for _, line := range layout.Wrap(l.either(b.Why, b.WhyZH), width-2) {
+		for _, line := range layout.Wrap(l.in(b.WhyText()), width-2) {
 			p.line("  ", line)
 		}
 	}

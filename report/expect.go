@@ -39,7 +39,7 @@ var decimal = regexp.MustCompile(`\d+(\.\d+)?`)
 
 // rounded shortens the figures of an actual value as the table does, unless two different figures would then look equal.
 func rounded(e result.Expectation) string {
-	if e.ActualZH != "" { // it is a sentence
+	if e.ActualText().Zh != "" { // it is a sentence
 		return e.Actual
 	}
 

@@ -6,7 +6,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// localised returns a copy of a file in which the fields that come in pairs, such as Note and NoteZH, have the
+// localised returns a copy of a file in which the texts that are stored under two keys, such as note and note_zh, have the
 // report's language in the first. Results of older releases have only the English.
 func (l language) localised(f *result.File) *result.File {
 	local := *f
@@ -18,12 +18,12 @@ func (l language) localised(f *result.File) *result.File {
 }
 
 func (l language) localisedResult(r result.Result) *result.Result {
-	r.Invalid, r.Fidelity = l.eachOf(r.Invalid, r.InvalidZH), l.eachOf(r.Fidelity, r.FidelityZH)
-	r.Stuck = l.either(r.Stuck, r.StuckZH)
-	r.Faults = edited(r.Faults, func(f *result.Fault) { f.Note = l.either(f.Note, f.NoteZH) })
-	r.Operations = edited(r.Operations, func(o *result.Operation) { o.Answer = l.either(o.Answer, o.AnswerZH) })
-	r.Promises = edited(r.Promises, func(p *result.Promise) { p.Why = l.either(p.Why, p.WhyZH) })
-	r.Events = edited(r.Events, func(e *result.Event) { e.Text = l.either(e.Text, e.TextZH) })
+	r.Invalid, r.Fidelity = l.eachOf(r.InvalidTexts()), l.eachOf(r.FidelityTexts())
+	r.Stuck = l.in(r.StuckText())
+	r.Faults = edited(r.Faults, func(f *result.Fault) { f.Note = l.in(f.NoteText()) })
+	r.Operations = edited(r.Operations, func(o *result.Operation) { o.Answer = l.in(o.AnswerText()) })
+	r.Promises = edited(r.Promises, func(p *result.Promise) { p.Why = l.in(p.WhyText()) })
+	r.Events = edited(r.Events, func(e *result.Event) { e.Text = l.in(e.Message()) })
 	r.Expectations = l.expectations(r.Expectations)
 	r.Losses = edited(r.Losses, func(x *result.Loss) { x.Copies, x.Story = l.copies(x.Copies), l.steps(x.Story) })
 	inLanguage := func(run *result.SeedRun) { run.Failed = l.expectations(run.Failed) }
@@ -37,23 +37,20 @@ func (l language) localisedResult(r result.Result) *result.Result {
 }
 
 func (l language) expectations(list []result.Expectation) []result.Expectation {
-	return edited(list, func(e *result.Expectation) { e.Actual = l.either(e.Actual, e.ActualZH) })
+	return edited(list, func(e *result.Expectation) { e.Actual = l.in(e.ActualText()) })
 }
 
 func (l language) copies(list []result.Copy) []result.Copy {
-	return edited(list, func(c *result.Copy) { c.By = l.either(c.By, c.ByZH) })
+	return edited(list, func(c *result.Copy) { c.By = l.in(c.ByText()) })
 }
 
 func (l language) steps(list []result.Step) []result.Step {
-	return edited(list, func(s *result.Step) { s.Detail = l.either(s.Detail, s.DetailZH) })
+	return edited(list, func(s *result.Step) { s.Detail = l.in(s.DetailText()) })
 }
 
-func (l language) either(en, zh string) string { return l.in(result.Text{En: en, Zh: zh}) }
-
-func (l language) eachOf(en, zh []string) []string {
-	list := slices.Clone(en)
-	for i := range min(len(en), len(zh)) {
-		list[i] = l.either(en[i], zh[i])
+func (l language) eachOf(texts []result.Text) (list []string) {
+	for _, text := range texts {
+		list = append(list, l.in(text))
 	}
 	return list
 }

@@ -28,7 +28,7 @@ func WriteWhatIf(w io.Writer, f *result.WhatIf, format string, o Options) error 
 			p.line("  ", l.say("These expectations describe the original settings and no longer hold:"))
 		}
 		for _, e := range pair.Failed {
-			p.line("    ", l.say("%s (now %s)", e.Check, l.either(e.Actual, e.ActualZH)))
+			p.line("    ", l.say("%s (now %s)", e.Check, l.in(e.ActualText())))
 		}
 		for _, said := range l.divergence(pair.FirstEvent) {
 			indent := "  "
@@ -50,7 +50,7 @@ func (l language) divergence(at *result.Parting) []string {
 		if e == nil {
 			return l.say("no further event")
 		}
-		return strings.TrimRight(unbroken(e.T.Fixed(3)+" s "+e.Host+" "+e.Kind)+" "+l.either(e.Text, e.TextZH), " ")
+		return strings.TrimRight(unbroken(e.T.Fixed(3)+" s "+e.Host+" "+e.Kind)+" "+l.in(e.Message()), " ")
 	}
 	return []string{
 		l.say("The first event that differs:"),

@@ -38,28 +38,27 @@ type execution struct {
 	driver  *workload.Driver
 	inject  *faults.Injector
 
-	origin               sim.Time // t = 0 in the world's clock
-	ended                sim.Time // end of the drain
-	notReady, notReadyZH string
-	stuck                string
-	stuckZH              string
-	cutShort             string // the setting that ended the drain before everybody can be expected to be done
-	lost                 []sim.MsgID
-	vanished             []sim.MsgID        // see workload.History.Vanished
-	surviving            map[sim.MsgID]bool // see checker.Input.Surviving
-	start                runview.Placement
-	behind               []int64             // models.Replicated.Behind by step of the series
-	recorder             *playback.Recorder  // nil: the result gets no picture
-	tracer               *playback.Tracer    // follows the example messages of the picture in the replay
-	sequencers           playback.Sequencers // of a repetition that records sequences
-	atStart              counters
-	metering             metering
-	booting              bool // a server was still starting when the load ended
-	atEnd                counters
-	digests              []uint64                  // at t = 0, at steps of the load and after the end
-	live                 *Live                     // nil: the clients are in the world
-	fate                 func(sim.MsgID) sim.MsgID // nil: each message has a biography of its own
-	observer                                       // zero in a replay, except in that of a served session
+	origin     sim.Time // t = 0 in the world's clock
+	ended      sim.Time // end of the drain
+	notReady   i18n.Text
+	stuck      i18n.Text
+	cutShort   string // the setting that ended the drain before everybody can be expected to be done
+	lost       []sim.MsgID
+	vanished   []sim.MsgID        // see workload.History.Vanished
+	surviving  map[sim.MsgID]bool // see checker.Input.Surviving
+	start      runview.Placement
+	behind     []int64             // models.Replicated.Behind by step of the series
+	recorder   *playback.Recorder  // nil: the result gets no picture
+	tracer     *playback.Tracer    // follows the example messages of the picture in the replay
+	sequencers playback.Sequencers // of a repetition that records sequences
+	atStart    counters
+	metering   metering
+	booting    bool // a server was still starting when the load ended
+	atEnd      counters
+	digests    []uint64                  // at t = 0, at steps of the load and after the end
+	live       *Live                     // nil: the clients are in the world
+	fate       func(sim.MsgID) sim.MsgID // nil: each message has a biography of its own
+	observer                             // zero in a replay, except in that of a served session
 
 	exposed   exposed
 	walks     []period // whose steps the replay keeps
@@ -209,7 +208,7 @@ func (x *execution) setup() bool {
 			}
 			if x.w.Now() >= setupLimit {
 				why = i18n.Textf("after %s of setup: %s", setupLimit, why)
-				x.notReady, x.notReadyZH = why.En, why.Zh
+				x.notReady = why
 				return false
 			}
 			x.w.K.Run(x.w.Now() + setupStep)
@@ -392,7 +391,7 @@ func (x *execution) settle() {
 			return
 		}
 		if x.w.Now() >= limit {
-			x.stuck, x.stuckZH = why.En, why.Zh
+			x.stuck = why
 			return
 		}
 		x.w.K.Run(x.w.Now() + settleStep)

@@ -65,7 +65,7 @@ func bytesPerEvent(t *testing.T, sc *scenarios.Scenario) float64 {
 	require.NoError(t, err)
 	runtime.ReadMemStats(&after)
 	defer x.release()
-	require.Empty(t, x.notReady+x.stuck)
+	require.Empty(t, x.notReady.En+x.stuck.En)
 	return float64(after.TotalAlloc-before.TotalAlloc) / float64(x.w.K.Events())
 }
 
@@ -95,7 +95,7 @@ func TestABrokerWithThousandsOfPartitionsStaysInItsCluster(t *testing.T) {
 	x, err := execute(sc, sc.Systems[0], 1, "", nil)
 	require.NoError(t, err)
 	defer x.release()
-	require.Empty(t, x.notReady+x.stuck)
+	require.Empty(t, x.notReady.En+x.stuck.En)
 	for _, e := range x.w.Trace.Events {
 		require.False(t, strings.HasSuffix(e.Kind, "-fenced"), "%v %s %s", e.At, e.Host.Name, e.Text)
 	}
@@ -107,5 +107,5 @@ func TestEveryNodeOfALargeClusterGetsItsMirrors(t *testing.T) {
 	x, err := execute(sc, sc.Systems[0], 1, "", nil)
 	require.NoError(t, err)
 	defer x.release()
-	require.Empty(t, x.notReady+x.stuck)
+	require.Empty(t, x.notReady.En+x.stuck.En)
 }

@@ -41,7 +41,8 @@ func (x *execution) interrupted(first func(*judged)) *judged {
 			result.Seconds(int64(min(at, x.load.Duration))).Fixed(1), result.Seconds(int64(x.load.Duration)), sent-h.Open(), sent)
 	}
 	little := &judged{res: x.result(), cut: true}
-	little.res.Verdict, little.res.Invalid, little.res.InvalidZH = result.Invalid, []string{why.En}, []string{why.Zh}
+	little.res.Verdict = result.Invalid
+	little.res.SetInvalid(why)
 	little.res.Window = [2]result.Number{0, result.Seconds(int64(x.load.Duration))}
 	first(little)
 
@@ -66,7 +67,8 @@ func (x *execution) interrupted(first func(*judged)) *judged {
 	}
 	res.Phases, res.Losses, res.Anomalies, res.Flow = nil, nil, nil, nil
 	res.Ledger, res.Harms = nil, nil
-	res.Verdict, res.Invalid, res.InvalidZH = result.Invalid, []string{why.En}, []string{why.Zh}
+	res.Verdict = result.Invalid
+	res.SetInvalid(why)
 	return &judged{res: res, cut: true}
 }
 

@@ -107,7 +107,7 @@ func (x *execution) judge() (*judged, error) {
 		x.ablate(out.res)
 	}
 	origin.Tell(out.res, view.Faults, func(own []faults.Window) i18n.Text { return timeline.Origin(view, own) })
-	if x.notReady == "" && !x.how.brief && !x.how.rerun {
+	if x.notReady.IsZero() && !x.how.brief && !x.how.rerun {
 		out.res.Story = timeline.Build(view, out.res)
 	}
 	cite(out.res, x.sys.Set.Version())

@@ -31,7 +31,7 @@ func (x *execution) input() *checker.Input {
 	in := &checker.Input{
 		History: x.driver.History(), Warmup: load.Warmup, Duration: load.Duration, Ended: x.ended - x.origin,
 		Random:          x.how.random,
-		OutageThreshold: load.OutageThreshold, SLO: load.SLO, NotReady: x.notReady, NotReadyZH: x.notReadyZH,
+		OutageThreshold: load.OutageThreshold, SLO: load.SLO, NotReady: x.notReady,
 		Origin:   x.origin,
 		Promises: slices.Concat(x.cluster.Promises(), x.live.promises()), Mishaps: x.w.Trace.Mishaps, CutShort: x.cutShort,
 		Model: x.cluster.Metrics(), Own: x.sys.Table.Metrics,
@@ -67,11 +67,11 @@ func (x *execution) input() *checker.Input {
 			}
 		}
 	}
-	if x.notReady == "" && !in.Random {
-		in.InvalidTexts = x.inject.Unfired()
+	if x.notReady.IsZero() && !in.Random {
+		in.Invalid = x.inject.Unfired()
 	}
 	if x.sys.LacksFault {
-		in.InvalidTexts = append(in.InvalidTexts, i18n.Textf("none of the scenario's faults applies to this system; check their `systems` and `models`. "+
+		in.Invalid = append(in.Invalid, i18n.Textf("none of the scenario's faults applies to this system; check their `systems` and `models`. "+
 			"If that is intended, add %s", "withoutFaults: ["+x.sys.Name+"]"))
 	}
 	for _, f := range x.inject.Windows {
@@ -79,12 +79,12 @@ func (x *execution) input() *checker.Input {
 		switch {
 		case in.Random: // a drawn operation may meet a cluster that refuses it
 		case f.Operation && !f.Answered:
-			in.InvalidTexts = append(in.InvalidTexts, i18n.Textf("operation %s (%s) got no response", f.Name, f.Action))
+			in.Invalid = append(in.Invalid, i18n.Textf("operation %s (%s) got no response", f.Name, f.Action))
 		case f.Operation && f.OK == f.MustFail:
-			in.InvalidTexts = append(in.InvalidTexts, i18n.Textf("operation %s (%s): %s", f.Name, f.Action, f.Message()))
+			in.Invalid = append(in.Invalid, i18n.Textf("operation %s (%s): %s", f.Name, f.Action, f.Text))
 		}
 	}
-	in.Stuck, in.NeedsRepair = i18n.Text{En: x.stuck, Zh: x.stuckZH}, x.needsRepair()
+	in.Stuck, in.NeedsRepair = x.stuck, x.needsRepair()
 	return in
 }
 
@@ -110,7 +110,7 @@ func (x *execution) promisesByProducer() func(producer int) []models.Promise {
 func (x *execution) window(f *faults.Window) checker.FaultWindow {
 	v := checker.FaultWindow{
 		Name: f.Name, Action: f.Action, Hosts: f.Hosts, From: f.From - x.origin, To: workload.Never,
-		TookHold: f.TookHold, Healed: f.Healed, Absorbed: f.Absorbed, Permanent: f.Permanent, Touched: f.Touched, Note: f.Text, NoteZH: f.TextZH,
+		TookHold: f.TookHold, Healed: f.Healed, Absorbed: f.Absorbed, Permanent: f.Permanent, Touched: f.Touched, Note: f.Text,
 	}
 	if f.Operation {
 		v.Kind = checker.Operation

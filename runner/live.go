@@ -95,7 +95,7 @@ func openLive(opt LiveOptions, watch []sim.MsgID) (*Live, error) {
 	ready := x.setup()
 	x.digests = append(x.digests, x.w.K.Digest())
 	if !ready {
-		return nil, i18n.Errorf("the cluster is not ready: %s", i18n.Text{En: x.notReady, Zh: x.notReadyZH})
+		return nil, i18n.Errorf("the cluster is not ready: %s", x.notReady)
 	}
 	x.origin = x.w.Now()
 	x.recordPlacement()

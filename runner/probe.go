@@ -140,7 +140,7 @@ func (b *Bench) start(ctx context.Context, p Probe) (err error) {
 	}
 	x := b.x
 	if !x.setup() && !x.stopped() {
-		return &InputError{i18n.Errorf("%s does not start: %s", sys.Name, i18n.Text{En: x.notReady, Zh: x.notReadyZH})}
+		return &InputError{i18n.Errorf("%s does not start: %s", sys.Name, x.notReady)}
 	}
 	x.origin = x.w.Now()
 	for _, name := range p.Down {

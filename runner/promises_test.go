@@ -129,7 +129,7 @@ To regenerate this page, run 'go test ./runner -run TestPromises -update'.
 			for _, line := range tables[i] {
 				require.Contains(t, checker.PromiseWords(), line.Cause, c.title)
 				require.NotEmpty(t, line.By, "%s: %s", c.title, line.Cause)
-				require.Regexp(t, `\(.+\)\.?$|\.$`, line.Why, "%s: %s", c.title, line.Cause)
+				require.Regexp(t, `\(.+\)\.?$|\.$`, line.Why.En, "%s: %s", c.title, line.Cause)
 			}
 		}
 		for _, outcome := range checker.PromiseWords() {

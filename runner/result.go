@@ -41,11 +41,10 @@ func (x *execution) result() *result.Result {
 	r := &result.Result{
 		Scenario: x.sc.Name, System: x.sys.Name, Model: x.sys.Model, Seed: x.seed, Digest: x.sc.Digest(x.sys.Name),
 		Config: x.config(), Machines: len(x.sys.Hosts),
-		Load: loadOf(x.sys.Streams), EventsTotal: x.w.K.Events(), Stuck: x.stuck, StuckZH: x.stuckZH, TraceHash: x.hash(),
+		Load: loadOf(x.sys.Streams), EventsTotal: x.w.K.Events(), TraceHash: x.hash(),
 	}
-	for _, note := range models.Fidelity(x.cluster) {
-		r.Fidelity, r.FidelityZH = append(r.Fidelity, note.En), append(r.FidelityZH, note.Zh)
-	}
+	r.SetStuck(x.stuck)
+	r.SetFidelity(models.Fidelity(x.cluster)...)
 	r.Caveats, r.Resources = x.sc.Caveats(x.sys), x.resources()
 	r.Limit = x.limit(r.Resources)
 	r.Probes, _ = x.w.Trace.Probes()
@@ -72,9 +71,7 @@ func (x *execution) result() *result.Result {
 			if f.Op != nil && len(f.Op.Order) > 0 {
 				hosts = f.Op.Order
 			}
-			r.Operations = append(r.Operations, result.Operation{
-				Do: f.Action, Hosts: hosts, At: x.seconds(f.From), OK: f.OK, Answer: f.Text, AnswerZH: f.TextZH,
-			})
+			r.Operations = append(r.Operations, result.Operation{Do: f.Action, Hosts: hosts, At: x.seconds(f.From), OK: f.OK}.WithAnswer(f.Text))
 		}
 	}
 	return r
@@ -97,7 +94,7 @@ func (x *execution) events(r *result.Result) {
 		if e.Part != "" {
 			text = i18n.Textf("%s: %s", e.Part, text)
 		}
-		ev := result.Event{T: x.seconds(e.At), Kind: e.Kind, Text: text.En, TextZH: text.Zh}
+		ev := result.Event{T: x.seconds(e.At), Kind: e.Kind}.WithText(text)
 		if e.Host != nil {
 			ev.Host = e.Host.Name
 		}

@@ -187,7 +187,7 @@ func (d *judged) spread() *result.SeedSpread {
 		run := result.SeedRun{Seed: r.Seed, Verdict: r.Verdict}
 		if r.Verdict != result.Invalid {
 			run.Metrics, run.Incidents, run.Harms, run.Exits, run.Faults = r.Metrics, r.Incidents, r.Harms, r.Exits, r.Faults
-			run.Objections, run.Stuck = r.Objections, result.Text{En: r.Stuck, Zh: r.StuckZH}
+			run.Objections, run.Stuck = r.Objections, r.StuckText()
 			run.Failed = slices.DeleteFunc(slices.Clone(r.Expectations), func(e result.Expectation) bool { return e.Pass })
 		}
 		s.Runs = append(s.Runs, run)
@@ -204,10 +204,12 @@ func (d *judged) spread() *result.SeedSpread {
 
 // figuresOf returns what a spread needs of a result. The rest would keep megabytes of each repetition in memory.
 func figuresOf(r *result.Result) *result.Result {
-	return &result.Result{
+	figures := &result.Result{
 		Seed: r.Seed, Verdict: r.Verdict, Metrics: r.Metrics, Incidents: longestOfEachKind(r.Incidents), Harms: r.Harms, Exits: r.Exits,
-		Objections: r.Objections, Faults: r.Faults, Stuck: r.Stuck, StuckZH: r.StuckZH,
+		Objections: r.Objections, Faults: r.Faults,
 	}
+	figures.SetStuck(r.StuckText())
+	return figures
 }
 
 // longestOfEachKind returns the longest incident of each side, kind and subscriber. Stray and open ones count apart.

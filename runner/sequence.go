@@ -86,8 +86,8 @@ func (x *execution) judgeAndFollow(follow func(*result.Result) []result.Selectio
 // planSequence resolves a selection in a judged run.
 func (d *judged) planSequence(s result.Selection) (*playback.Plan, error) {
 	x := d.first
-	if x.notReady != "" {
-		return nil, &InputError{i18n.Errorf("%s did not become ready: %s", x.sys.Name, i18n.Text{En: x.notReady, Zh: x.notReadyZH})}
+	if !x.notReady.IsZero() {
+		return nil, &InputError{i18n.Errorf("%s did not become ready: %s", x.sys.Name, x.notReady)}
 	}
 	var first *sim.MsgID
 	if s.First != "" {

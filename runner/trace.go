@@ -120,8 +120,7 @@ func (x *execution) tell(b *result.Biography, id sim.MsgID) {
 
 // step converts a note to a step of a message trace.
 func (x *execution) step(n *sim.Note) result.Step {
-	detail := n.Message()
-	return result.Step{T: x.seconds(n.At), Host: n.Host, What: n.What, Detail: detail.En, DetailZH: detail.Zh}
+	return result.Step{T: x.seconds(n.At), Host: n.Host, What: n.What}.WithDetail(n.Message())
 }
 
 // stored is where the message is after the end: still served, on some disk that nobody serves, gone. A removed copy
@@ -165,9 +164,8 @@ func (x *execution) copies(bio []sim.Note) []result.Copy {
 		case h.Service(models.ServerService) == nil:
 			continue // a coordinator
 		}
-		why := c.Reason()
 		out = append(out, result.Copy{Host: c.Host, Process: x.secondsOrNever(c.Process), Cache: x.secondsOrNever(c.Cache),
-			Platter: x.secondsOrNever(c.Platter), Gone: x.secondsOrNever(c.Gone), By: why.En, ByZH: why.Zh})
+			Platter: x.secondsOrNever(c.Platter), Gone: x.secondsOrNever(c.Gone)}.WithBy(c.Reason()))
 	}
 	return out
 }
@@ -189,7 +187,8 @@ func (x *execution) accuse(b *result.Biography, id sim.MsgID) {
 		table = tableOf(int(id.Producer()))
 	}
 	if p := checker.Promised(table, f.Cause, x.driver.History().Send(id).Status, f.Seen); p != nil {
-		b.Class, b.By, b.Why, b.WhyZH = result.Class(p.Class.String()), p.By, p.Sentence(), p.SentenceZH()
+		b.Class, b.By = result.Class(p.Class.String()), p.By
+		b.SetWhy(p.Sentence())
 	}
 }
 

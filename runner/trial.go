@@ -112,7 +112,7 @@ func (x *execution) measure(j *checker.Judgement) *measurement {
 	}
 	return &measurement{
 		result: &result.Result{
-			Metrics: asReported(j.Metrics(), j.Harms()), Ledger: &result.Ledger{}, Incidents: j.Incidents(), Stuck: x.stuck, EventsTotal: x.w.K.Events(),
+			Metrics: asReported(j.Metrics(), j.Harms()), Ledger: &result.Ledger{}, Incidents: j.Incidents(), Stuck: x.stuck.En, EventsTotal: x.w.K.Events(),
 		},
 		fallsBehind: fallsBehind(x.driver.History(), x.load.Duration),
 	}

@@ -57,7 +57,7 @@ func (d *decoder) warn(at models.Pos, path string, format i18n.Msg, args ...any)
 // take moves problems of a model's table to the decoder.
 func (d *decoder) take(prefix string, ps []models.Problem) {
 	for _, p := range ps {
-		made := place(d.sources, p.Pos, join(prefix, p.Path), p.Hint, p.Message())
+		made := place(d.sources, p.Pos, join(prefix, p.Path), p.Hint, p.Text)
 		if p.Warn {
 			d.warnings = append(d.warnings, made)
 		} else {

@@ -16,21 +16,17 @@ import (
 
 // Problem is one thing that is wrong with a scenario, or a warning about it.
 type Problem struct {
-	File   string // as given to Load, or "--set"
-	Line   int    // from 1
-	Col    int    // from 1, in characters
-	Path   string // systems.kafka.topic.min.insync.replicas
-	Text   string // what is wrong
-	TextZH string // Text in Chinese; "" if it has no translation
-	Hint   string // the nearest valid word, "" = none
-	Source string // the line as written; "" if the file may hold a credential
+	File   string    // as given to Load, or "--set"
+	Line   int       // from 1
+	Col    int       // from 1, in characters
+	Path   string    // systems.kafka.topic.min.insync.replicas
+	Text   i18n.Text // what is wrong, without the position
+	Hint   string    // the nearest valid word, "" = none
+	Source string    // the line as written; "" if the file may hold a credential
 	src    int
 	// systems have the problem, if it is theirs and not the whole scenario's; sorted names them in Text.
 	systems []string
 }
-
-// Message returns what is wrong, without the position, in both languages.
-func (p Problem) Message() result.Text { return result.Text{En: p.Text, Zh: p.TextZH} }
 
 // Summary returns the problem as one line in both languages: file:line:col: and its description.
 func (p Problem) Summary() result.Text {
@@ -44,7 +40,7 @@ func (p Problem) describe(at string) result.Text {
 	if p.Path != "" {
 		at += p.Path + ": "
 	}
-	text := p.Message()
+	text := p.Text
 	if p.Hint != "" {
 		text = i18n.Textf("%s (did you mean %s?)", text, p.Hint)
 	}
@@ -162,11 +158,11 @@ func (ps Problems) Err() error {
 // faults at the same place, of which the first is kept. What several systems have in common names them all.
 func sorted(ps Problems) Problems {
 	slices.SortStableFunc(ps, func(a, b Problem) int {
-		return cmp.Or(a.src-b.src, a.Line-b.Line, a.Col-b.Col, strings.Compare(a.Text, b.Text))
+		return cmp.Or(a.src-b.src, a.Line-b.Line, a.Col-b.Col, strings.Compare(a.Text.En, b.Text.En))
 	})
 	out := ps[:0]
 	for _, p := range ps {
-		if n := len(out) - 1; n >= 0 && out[n].src == p.src && out[n].Line == p.Line && out[n].Col == p.Col && out[n].Text == p.Text {
+		if n := len(out) - 1; n >= 0 && out[n].src == p.src && out[n].Line == p.Line && out[n].Col == p.Col && out[n].Text.En == p.Text.En {
 			out[n].systems = append(out[n].systems, p.systems...)
 			continue
 		}
@@ -174,8 +170,8 @@ func sorted(ps Problems) Problems {
 	}
 	for i := range out {
 		if names := out[i].systems; len(names) > 0 {
-			prefix, text := strings.Join(names, ", ")+": ", out[i].Message()
-			out[i].Text, out[i].TextZH, out[i].systems = prefix+text.En, prefix+text.In("zh"), nil
+			prefix, text := strings.Join(names, ", ")+": ", out[i].Text
+			out[i].Text, out[i].systems = i18n.Text{En: prefix + text.En, Zh: prefix + text.In("zh")}, nil
 		}
 	}
 	return out
@@ -198,7 +194,7 @@ func newSource(name string, data []byte) source {
 func place(sources []source, at models.Pos, path, hint string, text i18n.Text) Problem {
 	at.Src = min(max(at.Src, 0), len(sources)-1)
 	src := sources[at.Src]
-	p := Problem{File: src.name, Line: max(at.Line, 1), Col: max(at.Col, 1), Path: path, Hint: hint, Text: text.En, TextZH: text.Zh, src: at.Src}
+	p := Problem{File: src.name, Line: max(at.Line, 1), Col: max(at.Col, 1), Path: path, Hint: hint, Text: text, src: at.Src}
 	if src.isSensitive() {
 		return p.redact()
 	}
@@ -210,7 +206,7 @@ func place(sources []source, at models.Pos, path, hint string, text i18n.Text) P
 
 // redact removes a credential that was not recognised as one, because its line is malformed.
 func (p Problem) redact() Problem {
-	for _, text := range []*string{&p.Path, &p.Text, &p.TextZH} {
+	for _, text := range []*string{&p.Path, &p.Text.En, &p.Text.Zh} {
 		*text = credential.RedactMessage(*text)
 	}
 	if credential.IsMentioned(p.Hint) {

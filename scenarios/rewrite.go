@@ -37,7 +37,7 @@ func Rewrite(file string, data []byte, c Changes) (text []byte, problems Problem
 	}
 	root, err := decodeDocuments(withoutVersion(plain.UTF8(data)))
 	if err != nil {
-		return nil, Problems{{File: file, Line: 1, Col: 1, Text: err.Error()}}
+		return nil, Problems{{File: file, Line: 1, Col: 1, Text: i18n.Raw(err.Error())}}
 	}
 	for i := 0; i+1 < len(root.Content); i += 2 {
 		root.Content[i].HeadComment = withoutSchema(root.Content[i].HeadComment)
@@ -58,7 +58,7 @@ func Rewrite(file string, data []byte, c Changes) (text []byte, problems Problem
 	enc := yaml.NewEncoder(&out)
 	enc.SetIndent(2)
 	if err := enc.Encode(root); err != nil {
-		return nil, Problems{{File: file, Line: 1, Col: 1, Text: err.Error()}}
+		return nil, Problems{{File: file, Line: 1, Col: 1, Text: i18n.Raw(err.Error())}}
 	}
 	return out.Bytes(), nil
 }
@@ -67,7 +67,7 @@ func (s *Scenario) putSettings(root *yaml.Node, sets []string) (problems Problem
 	for _, set := range sets {
 		path, value, _ := strings.Cut(set, "=")
 		fail := func(hint string, text i18n.Text) {
-			problems = append(problems, Problem{File: "--set", Line: 1, Col: 1, Path: path, Text: text.En, TextZH: text.Zh, Hint: hint, Source: set})
+			problems = append(problems, Problem{File: "--set", Line: 1, Col: 1, Path: path, Text: text, Hint: hint, Source: set})
 		}
 		routes, hint, wrong := s.routes(path)
 		v := valueOf(value)
@@ -95,7 +95,7 @@ func putFaults(root *yaml.Node, file string, faults [][]Key) (problems Problems)
 			v := valueOf(k.Value)
 			if v == nil {
 				text := invalidValue(k.Value)
-				problems = append(problems, Problem{File: file, Line: 1, Col: 1, Path: "faults." + k.Name, Text: text.En, TextZH: text.Zh})
+				problems = append(problems, Problem{File: file, Line: 1, Col: 1, Path: "faults." + k.Name, Text: text})
 				continue
 			}
 			put(entry, []string{k.Name}, v)

@@ -106,8 +106,8 @@ func (c *schedule) answers(s *System, t faults.Term, at models.Pos, path string)
 	if s.external != nil && arg != "" && arg != "group" {
 		return i18n.Text{}, true
 	}
-	if s.Table.NobodyText != nil && (!c.grows || (t.Word != "replica" && t.Word != "mirror")) {
-		if why := s.Table.NobodyText(s.Set, s.Streams, t.Word, t.Arg); !why.IsZero() {
+	if s.Table.Nobody != nil && (!c.grows || (t.Word != "replica" && t.Word != "mirror")) {
+		if why := s.Table.Nobody(s.Set, s.Streams, t.Word, t.Arg); !why.IsZero() {
 			return why, true
 		}
 	}

@@ -59,7 +59,7 @@ func (s *Scenario) Vary(v *result.Variation) (variants []*Scenario, problems Pro
 		variant := *s
 		found, _ := errors.AsType[Problems](variant.setAll("--vary", [][2]string{{v.Path, value}}))
 		for _, p := range found {
-			if !slices.ContainsFunc(problems, func(o Problem) bool { return o.Text == p.Text && o.Line == p.Line }) {
+			if !slices.ContainsFunc(problems, func(o Problem) bool { return o.Text.En == p.Text.En && o.Line == p.Line }) {
 				problems = append(problems, p)
 			}
 		}

@@ -135,7 +135,7 @@ func (s *stage) commandError(c Command, problems scenarios.Problems) error {
 	for _, p := range problems {
 		text := problemText(p)
 		if p.Hint == "brokers" { // it is as near to broker-9 as broker-1 is, and would hit them all
-			text = i18n.Textf("%s; the servers are %s", p.Message(), i18n.Names(s.live.System().Hosts))
+			text = i18n.Textf("%s; the servers are %s", p.Text, i18n.Names(s.live.System().Hosts))
 		}
 		switch {
 		case p.Path == "selector" && len(c.Hosts) == 0:
@@ -159,9 +159,9 @@ func (s *stage) commandError(c Command, problems scenarios.Problems) error {
 // problemText returns the message of a problem without its position.
 func problemText(p scenarios.Problem) i18n.Text {
 	if p.Hint == "" {
-		return p.Message()
+		return p.Text
 	}
-	return i18n.Textf("%s (did you mean %s?)", p.Message(), p.Hint)
+	return i18n.Textf("%s (did you mean %s?)", p.Text, p.Hint)
 }
 
 // legacySpec is the fault of a command in a recording of revision 0, whose selectors were not checked; nil if none.
@@ -246,7 +246,7 @@ func (s *stage) operate(p *plan, op *faults.Operation, done func(error)) {
 		cancel()
 		var err error
 		if !w.OK {
-			err = textError{w.Message()}
+			err = textError{w.Text}
 		}
 		if waiting {
 			done(err)

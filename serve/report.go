@@ -31,11 +31,9 @@ func (s *stage) judge() (*result.File, error) {
 		return nil, err
 	}
 	r := f.Results[0]
-	for _, why := range s.missed {
-		if len(r.InvalidZH) == len(r.Invalid) {
-			r.InvalidZH = append(r.InvalidZH, why.In("zh"))
-		}
-		r.Verdict, r.Invalid = result.Invalid, append(r.Invalid, why.En)
+	if len(s.missed) > 0 {
+		r.Verdict = result.Invalid
+		r.SetInvalid(append(r.InvalidTexts(), s.missed...)...)
 	}
 	s.unread, r.NeverReturned = a.report.Unread, absences(a.report)
 	r.Missed = describeMisses(a.report)

@@ -457,7 +457,7 @@ func (s *search) advise(m models.Cure, runs pairs, problem outcome) []result.Adv
 	common := result.Advice{
 		Action:   m.Action,
 		TradeOff: m.TradeOff,
-		Note:     result.Text{En: m.EN, Zh: m.ZH},
+		Note:     m.Note,
 		Plan:     migration.Describe(s.Result.Model, m),
 		Widens:   runs[0].widens(),
 		Stuck:    runs[0].after.Stuck != "",
@@ -465,7 +465,7 @@ func (s *search) advise(m models.Cure, runs pairs, problem outcome) []result.Adv
 	common.Without, common.With = runs.measureWorst(s.Result)
 	if common.Plan != nil { // the notes of its settings are steps on a running cluster
 		own := m.Only(migration.Select(m.Set))
-		common.Note = result.Text{En: own.EN, Zh: own.ZH}
+		common.Note = own.Note
 	}
 	for _, change := range m.Set {
 		common.Set = append(common.Set, models.ChangePath(s.Result.System, change))

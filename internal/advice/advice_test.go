@@ -117,10 +117,10 @@ func TestARelabelledDelayIsNotCredited(t *testing.T) {
 
 func TestEachChangeKeepsItsTradeOff(t *testing.T) {
 	m := models.Mitigation(nil, "first", "a=1").Plus(models.Cure{}, models.Mitigation(nil, "second", "b=1").Noting("Note."))
-	require.Equal(t, []string{"first; second", "Note."}, []string{m.TradeOff.En, m.EN})
+	require.Equal(t, []string{"first; second", "Note."}, []string{m.TradeOff.En, m.Note.En})
 	require.Equal(t, "zero; first", models.Mitigation(nil, "zero", "z=1").Plus(m).Only([]string{"z=1", "a=1"}).TradeOff.En)
 	m = m.Only([]string{"a=1"})
-	require.Equal(t, []string{"first", ""}, []string{m.TradeOff.En, m.EN})
+	require.Equal(t, []string{"first", ""}, []string{m.TradeOff.En, m.Note.En})
 }
 
 func TestAdviceIsMinimal(t *testing.T) {

@@ -207,8 +207,7 @@ func afterOtherGroup(loss *models.Promise) *models.Promise {
 		return nil
 	}
 	p := *loss
-	why := i18n.Textf("Another group received these messages, but the cluster no longer serves them. %s", i18n.Text{En: p.Why, Zh: p.ZH})
-	p.Why, p.ZH = why.En, why.Zh
+	p.Why = i18n.Textf("Another group received these messages, but the cluster no longer serves them. %s", p.Why)
 	return &p
 }
 
@@ -243,7 +242,7 @@ func (f *facts) add(list []result.Loss, cause string, p *models.Promise, id sim.
 	if at < 0 {
 		at = len(list)
 		if p != nil {
-			next.Why, next.Source = result.Text{En: p.Why, Zh: p.ZH}, p.Source
+			next.Why, next.Source = p.Why, p.Source
 			if p.Class == models.Known {
 				next.Quirk = f.QuirkByIssue[p.By]
 			}

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/checker/autopsy"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/workload"
@@ -261,7 +262,7 @@ func (s *story) frame(t testing.TB, line string) {
 	case "random":
 		s.in.Random = true
 	case "notready":
-		s.in.NotReady = strings.Join(words[1:], " ")
+		s.in.NotReady = i18n.Raw(strings.Join(words[1:], " "))
 	case "expect":
 		e, err := ParseExpectation(strings.TrimPrefix(line, "expect "))
 		if err != nil {

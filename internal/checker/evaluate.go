@@ -85,10 +85,8 @@ type Lookup func(r Ref, during, after string) (v result.Number, ok bool, why str
 // Outcome is the answer to one check.
 type Outcome struct {
 	Pass    bool
-	Skipped bool   // stands under `all:` and the model has no such metric
-	Actual  string // what was seen
-	// ActualZH is Actual in Chinese, if that is a sentence.
-	ActualZH string
+	Skipped bool      // stands under `all:` and the model has no such metric
+	Actual  i18n.Text // what was seen; only a sentence has a translation
 }
 
 // Eval answers the check.
@@ -105,14 +103,14 @@ func (e Expectation) eval(lookup func(r Ref, during, after string) (result.Numbe
 		return e.absent(e.Left, why)
 	}
 	unit := e.Left.Metric.Unit
-	out := Outcome{Actual: showValue(left, unit)}
+	out := Outcome{Actual: i18n.Raw(showValue(left, unit))}
 	low := e.Low
 	if e.Right != nil {
 		right, ok, why := lookup(*e.Right, e.During, e.After)
 		if !ok {
 			return e.absent(*e.Right, why)
 		}
-		out.Actual += ", " + e.Right.String() + " " + showValue(right, unit)
+		out.Actual.En += ", " + e.Right.String() + " " + showValue(right, unit)
 		if low = right; right != result.Never {
 			low = product(e.Factor, right)
 		}
@@ -128,7 +126,7 @@ func (e Expectation) absent(r Ref, why i18n.Text) Outcome {
 		}
 		why = i18n.Textf("this system has no metric %s", r.Name())
 	}
-	return Outcome{Actual: why.En, ActualZH: why.Zh}
+	return Outcome{Actual: why}
 }
 
 // compare treats null as endless where it is a span of time (an outage that did not end is longer

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/cockroachdb/datadriven"
+
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -74,7 +75,7 @@ func evalLines(t *testing.T, input string, all bool) string {
 		if out.Skipped {
 			word = "skip"
 		}
-		fmt.Fprintf(&b, "%s %s: %s\n", word, line, out.Actual)
+		fmt.Fprintf(&b, "%s %s: %s\n", word, line, out.Actual.En)
 	}
 	return b.String()
 }

@@ -20,14 +20,11 @@ type Input struct {
 	SLO                     sim.Time // for write_served and read_served
 
 	Faults []FaultWindow // faults and operations
-	// NotReady says why the setup did not get ready; "" if it did.
-	NotReady string
+	// NotReady says why the setup did not get ready; it is empty if it did.
+	NotReady i18n.Text
 	// Invalid are further reasons why the run proves nothing: a refused operation that had to
 	// succeed, a selector that matched nobody.
-	Invalid []string
-	// InvalidTexts are more such reasons, in both languages. NotReadyZH is NotReady in Chinese.
-	InvalidTexts []result.Text
-	NotReadyZH   string
+	Invalid []i18n.Text
 	// Broken says that an invariant of the engines did not hold: our bug, so the verdict is invalid.
 	Broken bool
 	// Random says that the schedule was drawn, not written: then a fault on something that is
@@ -115,23 +112,20 @@ type FaultWindow struct {
 	TookHold, Healed, Absorbed bool
 	Permanent                  bool  // not meant to be undone
 	Touched                    int64 // packets, calls or processes that it hit
-	Note, NoteZH               string
+	Note                       i18n.Text
 }
 
 // invalid lists why the run proves nothing.
 func (in *Input) invalid() (why []i18n.Text) {
-	if in.NotReady != "" {
-		why = append(why, i18n.Textf("not ready: %s", i18n.Text{En: in.NotReady, Zh: in.NotReadyZH}))
+	if !in.NotReady.IsZero() {
+		why = append(why, i18n.Textf("not ready: %s", in.NotReady))
 	}
 	for i := range in.Faults {
 		if reason := in.Faults[i].invalid(in.Random); !reason.IsZero() {
 			why = append(why, reason)
 		}
 	}
-	for _, reason := range in.Invalid {
-		why = append(why, i18n.Raw(reason))
-	}
-	why = append(why, in.InvalidTexts...)
+	why = append(why, in.Invalid...)
 	if in.Random && in.failedToRecover() { // for a written schedule, it is a violation
 		why = append(why, i18n.Textf("the healed cluster did not converge: %s", in.Stuck))
 	}
@@ -154,10 +148,10 @@ func (f *FaultWindow) invalid(random bool) (reason i18n.Text) {
 	case !f.Healed && !f.Permanent && f.Kind == Fault:
 		reason = i18n.Textf("%s was not reverted", what)
 	}
-	if reason.IsZero() || f.Note == "" {
+	if reason.IsZero() || f.Note.IsZero() {
 		return reason
 	}
-	return i18n.Textf("%s (%s)", reason, i18n.Text{En: f.Note, Zh: f.NoteZH})
+	return i18n.Textf("%s (%s)", reason, f.Note)
 }
 
 // mayMiss reports whether a drawn fault or operation can find its target absent: a host, a process or a file.

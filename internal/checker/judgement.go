@@ -121,14 +121,7 @@ func (j *Judgement) Victims() [][]ledger.Victim { return j.f.ledger.Victims() }
 func (j *Judgement) Incidents() []result.Incident { return j.f.ledger.Incidents() }
 
 // InvalidReasons say why the run proves nothing; empty if it does not.
-func (j *Judgement) InvalidReasons() []string { return j.invalidIn("en") }
-
-func (j *Judgement) invalidIn(lang string) (out []string) {
-	for _, why := range j.invalid {
-		out = append(out, why.In(lang))
-	}
-	return out
-}
+func (j *Judgement) InvalidReasons() []i18n.Text { return j.invalid }
 
 // Value is the value of a metric, narrowed by scope and phase. Without one, the text says why; it is
 // "" if the model has no such metric.
@@ -211,7 +204,7 @@ func (j *Judgement) phase(during, after string, when periods) result.Metrics {
 // what Check adds.
 func (j *Judgement) Fill(r *result.Result) {
 	in := j.in
-	r.Invalid, r.InvalidZH = j.invalidIn("en"), j.invalidIn("zh")
+	r.SetInvalid(j.invalid...)
 	r.Window = [2]result.Number{seconds(in.Warmup), seconds(in.Duration)}
 	r.Ended = seconds(in.Ended)
 	r.Metrics = j.metrics
@@ -230,7 +223,7 @@ func (j *Judgement) Fill(r *result.Result) {
 		if slices.ContainsFunc(in.Promises[:i], func(o models.Promise) bool { return len(o.Needs) == 0 && o.Covers(p.Cause, p.Status) }) {
 			continue // an earlier line is always in force
 		}
-		r.Promises = append(r.Promises, result.Promise{Cause: p.Cause, Class: result.Class(p.Class.String()), By: p.By, Why: p.Sentence(), WhyZH: p.SentenceZH()})
+		r.Promises = append(r.Promises, result.Promise{Cause: p.Cause, Class: result.Class(p.Class.String()), By: p.By}.WithWhy(p.Sentence()))
 	}
 	for i := range in.Faults {
 		f := &in.Faults[i]
@@ -239,8 +232,8 @@ func (j *Judgement) Fill(r *result.Result) {
 		}
 		r.Faults = append(r.Faults, result.Fault{
 			Name: f.Name, Action: f.Action, Hosts: f.Hosts, From: seconds(f.From), To: seconds(f.To),
-			TookHold: f.TookHold, Healed: f.Healed, Touched: f.Touched, Absorbed: f.Absorbed, Note: f.Note, NoteZH: f.NoteZH,
-		})
+			TookHold: f.TookHold, Healed: f.Healed, Touched: f.Touched, Absorbed: f.Absorbed,
+		}.WithNote(f.Note))
 	}
 	r.Flow = j.all.flow.sorted()
 	r.Series = j.all.series()
@@ -303,9 +296,9 @@ func (j *Judgement) Check(r *result.Result, list []Expectation, others func(syst
 			out.nameObjections(r)
 		}
 		r.Expectations = append(r.Expectations, result.Expectation{
-			Check: e.Check, Pass: out.Pass, Actual: out.Actual, ActualZH: out.ActualZH, Line: e.Line,
+			Check: e.Check, Pass: out.Pass, Line: e.Line,
 			During: e.During, After: e.After, Because: e.Because, Implied: e.Implied,
-		})
+		}.WithActual(out.Actual))
 	}
 	r.Verdict = j.verdict(r.Expectations)
 }
@@ -320,8 +313,7 @@ func (o *Outcome) nameObjections(r *result.Result) {
 	}
 
 	if !list.IsZero() {
-		actual := i18n.Textf("%s (%s)", o.Actual, list)
-		o.Actual, o.ActualZH = actual.En, actual.Zh
+		o.Actual = i18n.Textf("%s (%s)", o.Actual.En, list)
 	}
 }
 

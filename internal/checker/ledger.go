@@ -22,7 +22,7 @@ func label(cause string, p *models.Promise) ledger.Label {
 		return ledger.Label{Cause: cause, Class: result.Violation}
 	}
 	return ledger.Label{
-		Cause: cause, Class: result.Class(p.Class.String()), By: p.By, Why: result.Text{En: p.Why, Zh: p.ZH}, Source: p.Source,
+		Cause: cause, Class: result.Class(p.Class.String()), By: p.By, Why: p.Why, Source: p.Source,
 	}
 }
 

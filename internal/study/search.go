@@ -119,7 +119,7 @@ func settingIn(sentence string, tables []*models.Table) (found Found, ok bool) {
 			i := slices.IndexFunc(t.Settings, func(s models.Setting) bool { return s.Name == name })
 			if i >= 0 && len(name) > longest && (len(brokers) == 0 || slices.Contains(brokers, t.Model)) {
 				s := &t.Settings[i]
-				title := result.Text{En: name + ": " + s.Doc, Zh: name + ": " + s.DocZH}
+				title := result.Text{En: name + ": " + s.Doc.In("en"), Zh: name + ": " + s.Doc.In("zh")}
 				found, ok, longest = Found{ID: "word " + name, Title: title}, true, len(name)
 			}
 		}

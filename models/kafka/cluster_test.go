@@ -179,7 +179,7 @@ func TestPromises(t *testing.T) {
 			}
 		}
 		for _, p := range list {
-			if p.By == "" || p.Why == "" {
+			if p.By == "" || p.Why.En == "" {
 				t.Errorf("%s: %s lacks its setting or its reason", c.name, p.Cause)
 			}
 		}

@@ -59,8 +59,7 @@ func (c *Cluster) WhyGivenUp(reason string) models.Rule {
 }
 
 func formatted(r models.Rule, format i18n.Msg, args ...any) models.Rule {
-	t := i18n.Textf(format, args...)
-	r.EN, r.ZH = t.En, t.Zh
+	r.Text = i18n.Textf(format, args...)
 	return r
 }
 

@@ -68,7 +68,7 @@ func build(t testing.TB, s setup) *bench {
 	set, problems := models.Resolve(profile.Table(), sys)
 	for _, p := range problems {
 		if !p.Warn {
-			t.Fatalf("%s: %s", p.Path, p.Text)
+			t.Fatalf("%s: %s", p.Path, p.Text.En)
 		}
 	}
 	if s.group == "" {

@@ -272,7 +272,7 @@ func (c *Cluster) wrongSetting(s wire.Setting) string {
 	_, found := c.cfg.Set.Check(models.Topic, models.Settings{entry(s)}, "")
 	for _, p := range found {
 		if !p.Warn {
-			return s.Name + ": " + p.Text
+			return s.Name + ": " + p.Text.En
 		}
 	}
 	return ""

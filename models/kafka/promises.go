@@ -390,8 +390,7 @@ func (t *terms) left(out *models.Promised, line models.Promise, causes ...string
 
 	// These are not the messages that the election left out, but the ones that took their place.
 	reused := line.Given(append(slices.Clone(line.Needs), models.OffsetReused)...)
-	why := i18n.Textf("%s Later messages get the same offsets, so a group that had read further skips them.", i18n.Text{En: line.Why, Zh: line.ZH})
-	reused.Why, reused.ZH = why.En, why.Zh
+	reused.Why = i18n.Textf("%s Later messages get the same offsets, so a group that had read further skips them.", line.Why)
 	out.Add(reused, "skipped")
 	out.Add(line.Given(append(slices.Clone(line.Needs), models.Removed)...), "skipped")
 }

@@ -27,7 +27,7 @@ func (c *Cluster) DefinePolicy(name, pattern string, scope tables.Scope, definit
 	_, problems := c.cfg.Set.Check(models.Policy, simulated, "")
 	for _, p := range problems {
 		if !p.Warn {
-			return i18n.Errorf("%s: %s", p.Path, i18n.Text{En: p.Text, Zh: p.TextZH})
+			return i18n.Errorf("%s: %s", p.Path, p.Text)
 		}
 	}
 	p, err := c.newPolicy(name, pattern, definition)

@@ -119,7 +119,7 @@ func (d deletion) allow(source string, format i18n.Msg, needs ...string) models.
 
 // allowf is models.Allow for a formatted reason.
 func allowf(by, source string, why i18n.Text, needs ...string) models.Promise {
-	return models.Promise{Class: models.Allowed, By: by, Why: why.En, ZH: why.Zh, Source: source, Needs: needs}
+	return models.Promise{Class: models.Allowed, By: by, Why: why, Source: source, Needs: needs}
 }
 
 // limitedBy returns those of the limiting settings whose names contain one of some words.

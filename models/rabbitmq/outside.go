@@ -70,7 +70,7 @@ func (c *Cluster) Plan(m *wire.QueueDeclare, args models.Settings) (d Declaratio
 	}
 	r, found := c.cfg.Set.Check(models.Queue, args, "")
 	if len(found) > 0 {
-		return d, &BadArgument{Name: found[0].Path, Lacks: found[0].Warn, Why: found[0].Text}
+		return d, &BadArgument{Name: found[0].Path, Lacks: found[0].Warn, Why: found[0].Text.En}
 	}
 	arg := profile.Refused(r, args)
 	if _, limited := args.Get("x-delivery-limit"); limited && r.Str(models.Queue, kind) != "quorum" {

@@ -56,7 +56,7 @@ func newBench(t testing.TB, s setup) *bench {
 	set, problems := models.Resolve(profile.Table(), sys)
 	for _, p := range problems {
 		if !p.Warn {
-			t.Fatalf("%s: %s", p.Path, p.Text)
+			t.Fatalf("%s: %s", p.Path, p.Text.En)
 		}
 	}
 	disk := sim.DiskSpec{Write: 20 * sim.Microsecond, Fsync: 2 * sim.Millisecond, Bandwidth: 400e6, Capacity: 100e9}

@@ -24,7 +24,7 @@ func TestFailedMessagesAreSkipped(t *testing.T) {
 		b.at(2 * sim.Second)
 		why := ""
 		if p := checker.Promised(b.c.Promises(), "skipped", 0, []string{models.PassedOver, models.ProcessingFailed, models.AfterFailure}); p != nil {
-			why = p.Why
+			why = p.Why.En
 		}
 		if (c.has == "" && why != "") || !strings.Contains(why, c.has) {
 			t.Errorf("%q because %q", c.has, why)

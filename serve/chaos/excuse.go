@@ -25,7 +25,7 @@ func Excuse(server *serve.Server, r *result.Result) i18n.Text {
 		}
 	}
 	if r.Stuck != "" {
-		return i18n.Textf("the cluster did not recover: %s", i18n.Text{En: r.Stuck, Zh: r.StuckZH})
+		return i18n.Textf("the cluster did not recover: %s", r.StuckText())
 	}
 	if n := server.Truncated(); n > 0 {
 		return i18n.Pluralf(n, "the cluster lost %d record that it had committed and delivered",

@@ -46,7 +46,7 @@ var defects = map[string][]defect{
 		{id: "clean-marker-deleted-late", severity: auditrecord.High},
 		{id: "follower-rejects-large-batch", severity: auditrecord.High, protected: (*plan).hasFollowers, own: &models.Quirk{
 			Where: []models.QuirkRange{{Until: "2.6"}}, Source: "KAFKA-9617",
-			Doc: models.Doc("A follower stops replicating a partition at a batch that exceeds its own message.max.bytes, as after that limit was lowered.")}},
+			Doc: "A follower stops replicating a partition at a batch that exceeds its own message.max.bytes, as after that limit was lowered."}},
 	},
 	rocketmq: {
 		{id: "dledger-queues-not-rebuilt", severity: auditrecord.Critical, exposed: (*plan).readsFromSlaves},
@@ -55,8 +55,8 @@ var defects = map[string][]defect{
 		{id: "unconfirmed-offsets-reused", severity: auditrecord.Critical},
 		{id: "sync-state-set-shrinks-early", severity: auditrecord.Critical, own: &models.Quirk{
 			Where: []models.QuirkRange{{Since: "5.4", Key: "mode", Value: "controller"}}, Source: "AutoSwitchHAService.java",
-			Doc: models.Doc("A master drops a disconnected slave from its SyncStateSet without waiting for the controller, " +
-				"which can still elect that slave although it lacks acknowledged messages.")}},
+			Doc: "A master drops a disconnected slave from its SyncStateSet without waiting for the controller, " +
+				"which can still elect that slave although it lacks acknowledged messages."}},
 		{id: "fsync-error-ignored", severity: auditrecord.High, protected: (*plan).flushesSynchronously},
 	},
 	rabbitmq: {
@@ -129,9 +129,9 @@ func idsOf(list []defect) []string {
 func (d defect) describe(p *plan) result.Text {
 	q := d.quirk(p.set.Table())
 	if fixed := q.FixedAfter(p.set.Version()); fixed != "" {
-		return sentences(i18n.Msg(q.Doc).Text(), i18n.Textf("It is fixed in %s (%s).", fixed, q.Source))
+		return sentences(q.Doc.Text(), i18n.Textf("It is fixed in %s (%s).", fixed, q.Source))
 	}
-	return sentences(i18n.Msg(q.Doc).Text(), i18n.Textf("No version that mqsim knows fixes it (%s).", q.Source))
+	return sentences(q.Doc.Text(), i18n.Textf("No version that mqsim knows fixes it (%s).", q.Source))
 }
 
 // showsDefect reports whether a defect is a cause of some problem of the present cluster, which then has a finding of its own.

@@ -54,7 +54,7 @@ func (s *study) fixFinding(x *fix) auditrecord.Finding {
 		f.Change, f.Note = append(f.Change, p.spellRestoredFactors(x.plan)...), x.advice.Note
 		return f
 	}
-	f.Where, f.Note = s.withRestart(p.locate(x.edits)), result.Text{En: x.declared.EN, Zh: x.declared.ZH}
+	f.Where, f.Note = s.withRestart(p.locate(x.edits)), x.declared.Note
 	for _, e := range x.edits {
 		addNote(&f, e.note)
 	}

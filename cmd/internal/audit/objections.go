@@ -89,7 +89,7 @@ func explainObjection(r *result.Result, g objections.Ground) (result.Reason, boo
 	// A result lists no line after the one that is in force.
 	if lines := slices.DeleteFunc(slices.Clone(r.Promises), func(line result.Promise) bool { return line.Cause != string(g.Kind) }); len(lines) > 0 {
 		line := lines[len(lines)-1]
-		reason.Text = result.Text{En: line.Why, Zh: line.WhyZH}
+		reason.Text = line.WhyText()
 		if name, _, isSetting := strings.Cut(line.By, "="); isSetting {
 			reason.Setting = "broker." + name
 		}
@@ -207,7 +207,7 @@ func (p problem) wordObjection(of *plan) result.Text {
 	if g.Kind != objections.Stuck {
 		return g.Label.Text()
 	}
-	return i18n.Textf("%s: %s", g.Label, of.withUsersNames(result.Text{En: p.run.Stuck, Zh: p.run.StuckZH}))
+	return i18n.Textf("%s: %s", g.Label, of.withUsersNames(p.run.StuckText()))
 }
 
 // wordEndedObjections says which objections the runs with a mitigation no longer have.

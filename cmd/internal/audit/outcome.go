@@ -301,10 +301,7 @@ func whyInvalid(r *result.Result) (why result.Text) {
 		return i18n.Textf("the invariant %s of the simulation did not hold, which is a bug in mqsim", r.Broken[0].Invariant)
 	}
 	if len(r.Invalid) > 0 {
-		why = i18n.Raw(r.Invalid[0])
-	}
-	if len(r.InvalidZH) > 0 {
-		why.Zh = r.InvalidZH[0]
+		why = r.InvalidTexts()[0]
 	}
 	return why
 }

@@ -39,7 +39,7 @@ func TestEveryWarningOfImportIsInTheReport(t *testing.T) {
 			var b strings.Builder
 			require.NoError(t, r.Write(&b, format, report.Options{Verbose: true}))
 			for _, w := range warnings {
-				require.Contains(t, letters(b.String()), letters(w.Text), format)
+				require.Contains(t, letters(b.String()), letters(w.Text.En), format)
 			}
 		}
 	}

@@ -47,7 +47,7 @@ func asProblems(err error) scenarios.Problems {
 	if problems, ok := errors.AsType[scenarios.Problems](err); ok {
 		return problems
 	}
-	return scenarios.Problems{{File: "--set", Line: 1, Col: 1, Text: err.Error(), TextZH: i18n.ErrorText(err).Zh}}
+	return scenarios.Problems{{File: "--set", Line: 1, Col: 1, Text: i18n.ErrorText(err)}}
 }
 
 func (realEngine) Explain(word, lang string) (text, hint string, ok bool) {

@@ -15,6 +15,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/models"
@@ -144,11 +145,11 @@ func (fakeEngine) Library() []scenarios.Entry {
 func (fakeEngine) Load(file string, data []byte, sets, _ []string) (*scenarios.Scenario, scenarios.Problems) {
 	text := string(data)
 	if strings.Contains(text, "wrong") {
-		return nil, scenarios.Problems{{File: file, Line: 1, Col: 1, Text: "is wrong"}, {File: file, Line: 2, Col: 3, Text: "too"}}
+		return nil, scenarios.Problems{{File: file, Line: 1, Col: 1, Text: i18n.Raw("is wrong")}, {File: file, Line: 2, Col: 3, Text: i18n.Raw("too")}}
 	}
 	for _, set := range sets {
 		if !strings.Contains(set, "=") {
-			return nil, scenarios.Problems{{File: "--set", Line: 1, Col: 1, Text: set + " lacks ="}}
+			return nil, scenarios.Problems{{File: "--set", Line: 1, Col: 1, Text: i18n.Raw(set + " lacks =")}}
 		}
 	}
 	s := &scenarios.Scenario{File: file, Seed: 42}
@@ -161,7 +162,7 @@ func (fakeEngine) Load(file string, data []byte, sets, _ []string) (*scenarios.S
 		case "systems":
 			systems = value
 		case "warn":
-			s.Warnings = append(s.Warnings, scenarios.Problem{File: file, Line: 3, Col: 1, Text: value})
+			s.Warnings = append(s.Warnings, scenarios.Problem{File: file, Line: 3, Col: 1, Text: i18n.Raw(value)})
 		}
 	}
 	for name := range strings.FieldsSeq(systems) {

@@ -326,7 +326,7 @@ func (a *app) applyVariation(c *cobra.Command, o *runOptions, opt *runner.Option
 		all, problems = append(all, variants...), append(problems, found...)
 		for _, v := range variants {
 			for _, w := range v.Warnings {
-				if !slices.ContainsFunc(slices.Concat(s.Warnings, warnings), func(said scenarios.Problem) bool { return said.Text == w.Text }) {
+				if !slices.ContainsFunc(slices.Concat(s.Warnings, warnings), func(said scenarios.Problem) bool { return said.Text.En == w.Text.En }) {
 					warnings = append(warnings, w)
 				}
 			}

@@ -72,7 +72,7 @@ func (r *reader) suppress(c *Cluster) {
 	c.Facts = slices.DeleteFunc(c.Facts, func(f Fact) bool { return drops(Ignored{f.Check, f.Text, f.At}) })
 	c.Reading.Unread = slices.DeleteFunc(c.Reading.Unread, func(o Omission) bool { return drops(Ignored{o.ID, o.Why, o.At}) })
 	c.Reading.Warnings = slices.DeleteFunc(c.Reading.Warnings, func(p scenarios.Problem) bool {
-		return drops(Ignored{r.checks.WarnedBy[p.Error()], result.Text{En: result.Plain(p.Text), Zh: result.Plain(p.TextZH)},
+		return drops(Ignored{r.checks.WarnedBy[p.Error()], result.Text{En: result.Plain(p.Text.En), Zh: result.Plain(p.Text.Zh)},
 			Place{File: p.File, Line: p.Line, Col: p.Col}})
 	})
 }
@@ -86,6 +86,6 @@ func (r *reader) keptWarnings() scenarios.Problems {
 		}
 	}
 	return slices.DeleteFunc(r.Log.Warnings, func(p scenarios.Problem) bool {
-		return r.ignores(r.checks.WarnedBy[p.Error()]) || ignored[warningKey{p.File, p.Line, p.Text}]
+		return r.ignores(r.checks.WarnedBy[p.Error()]) || ignored[warningKey{p.File, p.Line, p.Text.En}]
 	})
 }

@@ -211,7 +211,7 @@ func (r *reader) refuseAll(at Place) {
 		r.Log.Omissions = related
 	}
 	for _, o := range r.Log.Omissions[:min(len(r.Log.Omissions), source.MaxSiblings)] {
-		if !o.Unread && !slices.ContainsFunc(r.Log.Problems, func(p scenarios.Problem) bool { return p.Path == o.Name && strings.HasSuffix(p.Text, o.Why.En) }) {
+		if !o.Unread && !slices.ContainsFunc(r.Log.Problems, func(p scenarios.Problem) bool { return p.Path == o.Name && strings.HasSuffix(p.Text.En, o.Why.En) }) {
 			r.Log.Fail(o.At, o.Name, "%s", o.Why)
 		}
 	}

@@ -84,8 +84,8 @@ func TestVerifyTakesWhatImportWrites(t *testing.T) {
 			_, refusals := verify.NewPlan(sc, opt)
 			var sets []string
 			for _, p := range refusals {
-				require.True(t, (stated && strings.Contains(p.Text, ".version=")) || strings.Contains(p.Error(), cmp.Or(cannotRun[f.name], "\n")), p.Error())
-				for _, m := range suggestedSet.FindAllStringSubmatch(p.Text, -1) {
+				require.True(t, (stated && strings.Contains(p.Text.En, ".version=")) || strings.Contains(p.Error(), cmp.Or(cannotRun[f.name], "\n")), p.Error())
+				for _, m := range suggestedSet.FindAllStringSubmatch(p.Text.En, -1) {
 					sets = append(sets, m[1]+m[2])
 				}
 			}

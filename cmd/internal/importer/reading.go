@@ -219,7 +219,7 @@ func (r *reader) otherWarnings(c *Cluster) (out scenarios.Problems) {
 		omitted[keyOfOmission(o.Omission)] = true
 	}
 	for i, p := range r.Log.Warnings {
-		if cmp.Or(r.entries.concerns[i], c) == c && !omitted[warningKey{p.File, p.Line, p.Text}] {
+		if cmp.Or(r.entries.concerns[i], c) == c && !omitted[warningKey{p.File, p.Line, p.Text.En}] {
 			out = append(out, p)
 		}
 	}

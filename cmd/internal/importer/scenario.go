@@ -95,9 +95,9 @@ func (p *Page) traced(list scenarios.Problems) scenarios.Problems {
 			from := p.lines[n-1].from
 			list[i].File, list[i].Line, list[i].Col, list[i].Source = from.File, from.Line, from.Col, ""
 			list[i].Path = cmp.Or(p.lines[n-1].key, entryPath.ReplaceAllString(list[i].Path, ""))
-			if ownTopic.MatchString(list[i].Text) {
+			if ownTopic.MatchString(list[i].Text.En) {
 				topic := i18n.T("a new topic")
-				list[i].Text, list[i].TextZH = ownTopic.ReplaceAllString(list[i].Text, topic.En), strings.Replace(list[i].TextZH, "t0", topic.Zh, 1)
+				list[i].Text = i18n.Text{En: ownTopic.ReplaceAllString(list[i].Text.En, topic.En), Zh: strings.Replace(list[i].Text.Zh, "t0", topic.Zh, 1)}
 			}
 		}
 	}

@@ -202,7 +202,7 @@ func knobs(t *models.Table) []Knob {
 		if !s.Effect {
 			continue
 		}
-		k := Knob{Key: s.Key(), Help: result.Text{En: s.Doc, Zh: s.DocZH}}
+		k := Knob{Key: s.Key(), Help: s.Doc.Text()}
 		k.Default, _ = s.DefaultAt(t.Default)
 		switch s.Kind {
 		case models.KindBool:

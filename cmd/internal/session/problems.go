@@ -44,9 +44,7 @@ func Enforce(r *result.Result, problems []result.Objection, allowed []string) {
 	actual := i18n.Textf("%s (%s)", strconv.Itoa(len(flags)), found)
 	because := i18n.Textf("any problem fails a session. If it is intended, pass %s", strings.Join(slices.Compact(flags), " "))
 	r.Verdict = result.Fail
-	r.Expectations = append(r.Expectations, result.Expectation{
-		Check: impact.Metric + " == 0", Actual: actual.En, ActualZH: actual.Zh, Because: because, Implied: true,
-	})
+	r.Expectations = append(r.Expectations, result.Expectation{Check: impact.Metric + " == 0", Because: because, Implied: true}.WithActual(actual))
 }
 
 func spellAllowance(kind result.ObjectionKind) string {

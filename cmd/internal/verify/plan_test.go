@@ -79,10 +79,10 @@ func TestRefusals(t *testing.T) {
 			require.ErrorContains(t, problems.Err(), want)
 			sc, _ := scenarios.Load("x.yaml", []byte(head+text))
 			var sets []string
-			for _, m := range suggestedSet.FindAllStringSubmatch(problems[0].Text, -1) {
+			for _, m := range suggestedSet.FindAllStringSubmatch(problems[0].Text.En, -1) {
 				sets = append(sets, m[1]+m[2])
 			}
-			require.Len(t, sets, strings.Count(problems[0].Text, "--set "), problems[0].Text)
+			require.Len(t, sets, strings.Count(problems[0].Text.En, "--set "), problems[0].Text.En)
 			if sets != nil {
 				require.NoError(t, sc.SetAll(sets))
 				_, problems = NewPlan(sc, Options{Cache: install.Cache(t.TempDir())})

@@ -66,5 +66,5 @@ func (r refusal) problem(file string) scenarios.Problem {
 	if r.at.Src > 0 {
 		file = "--set"
 	}
-	return scenarios.Problem{File: file, Line: r.at.Line, Col: r.at.Col, Path: r.path, Text: text.En, TextZH: text.Zh}
+	return scenarios.Problem{File: file, Line: r.at.Line, Col: r.at.Col, Path: r.path, Text: text}
 }

@@ -208,7 +208,7 @@ func (p *page) observations(actual *realrun.Outcome) {
 		case op.OK:
 			p.item("%s at %s s succeeded after %s s", op.Do, op.At.Fixed(1), op.Took.Fixed(1))
 		default:
-			p.item("%s at %s s failed after %s s: %s", op.Do, op.At.Fixed(1), op.Took.Fixed(1), i18n.Text{En: op.Answer, Zh: op.AnswerZH})
+			p.item("%s at %s s failed after %s s: %s", op.Do, op.At.Fixed(1), op.Took.Fixed(1), op.AnswerText())
 		}
 	}
 	for _, e := range actual.Errors[:min(maxErrors, len(actual.Errors))] {

@@ -94,7 +94,7 @@ func findStuck(r *result.Result) []result.Objection {
 	if r.Stuck == "" {
 		return nil
 	}
-	return []result.Objection{{Text: i18n.Textf("the cluster did not fully recover: %s", i18n.Text{En: r.Stuck, Zh: r.StuckZH})}}
+	return []result.Objection{{Text: i18n.Textf("the cluster did not fully recover: %s", r.StuckText())}}
 }
 
 func findExits(r *result.Result) (list []result.Objection) {

@@ -107,7 +107,7 @@ func (r *Record) part(l *leg, starting, stopping, early bool, turn *sim.DomainEv
 		p.Kind, p.Text, p.end, p.subjects = result.PartRecovery, i18n.Textf("until %s had started", p.Host), Start, []string{p.Host}
 	case server && stopping:
 		p.Kind, p.Text, p.end = result.PartSilence, i18n.Textf("until %s had shut down and closed its connections", p.Host), Stop
-	case wait.EN != "" && !client:
+	case !wait.Text.IsZero() && !client:
 		p.Kind, p.Text = result.PartRecovery, worded(wait, p.Host)
 	case client && nameClient(&p, kind, l):
 	case l.host == nil && optional(kind, nil):
@@ -158,7 +158,7 @@ func (r *Record) nameAwaited(p *part, l *leg) bool {
 // nameClient names a leg in which a client had not asked yet, and reports whether it is one.
 func nameClient(p *part, kind uint16, l *leg) bool {
 	switch {
-	case p.wait.EN != "":
+	case !p.wait.Text.IsZero():
 		p.Text = worded(p.wait, p.Host)
 	case kind >= sim.StepApp && kind < sim.StepBoot && l.to-l.from > 100*sim.Millisecond:
 		p.Text = i18n.Textf("until the application on %s resumed", p.Host)
@@ -208,8 +208,10 @@ func (r *Record) onDisk(l *leg) *sim.Host {
 const notFound i18n.Msg = "for an unknown reason"
 
 // worded returns the text of a wait with a name in place of its %s, if it has one.
+//
+//mqsim:typography it fills in the placeholder
 func worded(w models.Wait, name string) i18n.Text {
-	return i18n.Text{En: strings.Replace(w.EN, "%s", name, 1), Zh: strings.Replace(w.ZH, "%s", name, 1)}
+	return i18n.Text{En: strings.Replace(w.Text.En, "%s", name, 1), Zh: strings.Replace(w.Text.Zh, "%s", name, 1)}
 }
 
 // lastAsked is the last leg in which nobody had asked since all was ready: what was before served no request.

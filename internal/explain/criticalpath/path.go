@@ -39,7 +39,7 @@ func (r *Record) Path(o Outage, origin sim.Time) (path []Stretch) {
 	for _, p := range r.parts(legs, &o, nil, origin) {
 		if p.end != 0 {
 			p.From = max(p.From, result.Seconds(int64(p.since-origin)))
-			path = append(path, Stretch{Part: p.Part, End: p.end, Subjects: p.subjects, Worded: p.wait.EN != "" || p.wait.Name == ""})
+			path = append(path, Stretch{Part: p.Part, End: p.end, Subjects: p.subjects, Worded: !p.wait.Text.IsZero() || p.wait.Name == ""})
 		}
 	}
 	return path

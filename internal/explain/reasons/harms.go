@@ -58,7 +58,7 @@ func (s *Explainer) whyGivenUp(status string) result.Why {
 		return result.Why{}
 	}
 	rule := library.WhyGivenUp(status)
-	return result.Why{Text: i18n.Text{En: rule.EN, Zh: rule.ZH}, Source: rule.Source}
+	return result.Why{Text: rule.Text, Source: rule.Source}
 }
 
 // samples implements harm.Samples. It prepares only the lanes that are asked for.

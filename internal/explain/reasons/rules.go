@@ -18,7 +18,7 @@ func AddRules(r *result.Result, c models.Cluster) {
 	}
 	for _, l := range slices.Concat(r.Losses, r.Anomalies) {
 		if l.Class != result.Violation && l.Why.En != "" {
-			addRule(r, models.Rule{EN: l.Why.En, ZH: l.Why.Zh, Source: l.Source}, "")
+			addRule(r, models.Rule{Text: l.Why, Source: l.Source}, "")
 		}
 	}
 }
@@ -28,7 +28,7 @@ func (s *Explainer) addRules(o *result.Outage, why *criticalpath.Explanation, en
 	ended := false
 	for i, w := range why.Waits {
 		part := &why.Parts[i]
-		if w.Rule.EN != "" && (w.Setting == "" || part.Value != "") {
+		if !w.Rule.Text.IsZero() && (w.Setting == "" || part.Value != "") {
 			addRule(s.r, w.Rule, part.Value)
 			ended = ended || w.Rule.Ended != ""
 		}
@@ -41,8 +41,10 @@ func (s *Explainer) addRules(o *result.Outage, why *criticalpath.Explanation, en
 }
 
 // addRule adds a rule once, with the value of its setting in place of %s.
+//
+//mqsim:typography it fills in the placeholder
 func addRule(r *result.Result, rule models.Rule, value string) {
-	text := result.Text{En: strings.Replace(rule.EN, "%s", value, 1), Zh: strings.Replace(rule.ZH, "%s", value, 1)}
+	text := result.Text{En: strings.Replace(rule.Text.En, "%s", value, 1), Zh: strings.Replace(rule.Text.Zh, "%s", value, 1)}
 	if why := (result.Why{Text: text, Source: rule.Source}); !slices.Contains(r.Why, why) {
 		r.Why = append(r.Why, why)
 	}

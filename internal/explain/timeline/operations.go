@@ -35,7 +35,7 @@ func Operation(model string, f *faults.Window) i18n.Text {
 	}
 	text := command(model, f, op)
 	if f.Answered && !f.OK {
-		return i18n.Textf("%s, but the command is refused: %s", text, f.Message())
+		return i18n.Textf("%s, but the command is refused: %s", text, f.Text)
 	}
 	return text
 }

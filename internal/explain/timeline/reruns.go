@@ -62,8 +62,10 @@ func WithoutFault(f *faults.Window, all []faults.Window) i18n.Text {
 }
 
 // WithoutQuirk describes a rerun in which a quirk of a version is turned off.
+//
+//mqsim:typography the description goes into a sentence without its full stop
 func WithoutQuirk(q *models.Quirk, version string) i18n.Text {
-	doc := i18n.Text{En: strings.TrimSuffix(q.Doc, "."), Zh: strings.TrimSuffix(q.DocZH, "\u3002")}
+	doc := i18n.Text{En: strings.TrimSuffix(q.Doc.In("en"), "."), Zh: strings.TrimSuffix(q.Doc.In("zh"), "\u3002")}
 	if fixed := q.FixedAfter(version); fixed != "" {
 		doc = i18n.Textf("%s; changed in version %s", doc, fixed)
 	}

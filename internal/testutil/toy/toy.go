@@ -123,7 +123,7 @@ func (c *Cluster) Scan(h *sim.Host, visit func([]byte)) {
 
 // Promises: a toy promises nothing.
 func (c *Cluster) Promises() []models.Promise {
-	return []models.Promise{{Cause: "unsynced-page-cache", Class: models.Allowed, By: "toy", Why: "it never syncs"}}
+	return []models.Promise{{Cause: "unsynced-page-cache", Class: models.Allowed, By: "toy", Why: i18n.Raw("it never syncs")}}
 }
 
 // Statuses, Metrics, Rules and Fidelity are empty.

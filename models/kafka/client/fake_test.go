@@ -290,7 +290,7 @@ func resolve(t testing.TB, entries ...string) *models.Resolved {
 	r, problems := models.Resolve(&table, sys)
 	for _, p := range problems {
 		if !p.Warn {
-			t.Fatalf("%s: %s", p.Path, p.Text)
+			t.Fatalf("%s: %s", p.Path, p.Text.En)
 		}
 	}
 	return r

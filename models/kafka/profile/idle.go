@@ -1,6 +1,9 @@
 package profile
 
-import "github.com/mqsim/mqsim/models"
+import (
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/models"
+)
 
 // harmless are the settings without effect that change no outcome on a real cluster either: names, paths, monitoring,
 // housekeeping, features that no scenario can use, and the defaults that sample files spell out.
@@ -50,15 +53,15 @@ var access = models.Names{
 }
 
 // instead are settings that a scenario expresses in another way, and what study notes still recommend.
-var instead = map[string]string{
-	"broker.id":                           models.Doc("brokers are numbered automatically: broker-1 has broker.id 1"),
-	"node.id":                             models.Doc("brokers are numbered automatically: broker-1 has node.id 1"),
-	"process.roles":                       models.Doc("use coordination: kraft and controllers: combined"),
-	"zookeeper.connect":                   models.Doc("use coordination: zookeeper and zookeepers: 3"),
-	"controller.quorum.voters":            models.Doc("use coordination: kraft and controllers: 3"),
-	"controller.quorum.bootstrap.servers": models.Doc("use coordination: kraft and controllers: 3"),
-	"eligible.leader.replicas.enable":     models.Doc("use eligible.leader.replicas.version: 1, the feature flag that replaces it in 4.x"),
-	"num.partitions":                      models.Doc("use `partitionsPerTopic` under `workload:`, or `partitions:` in a stream"),
-	"group.id":                            models.Doc("use `group:` under the consumers of a stream"),
-	"bootstrap.servers":                   models.Doc("use `at:` under the producers or consumers of a stream"),
+var instead = map[string]i18n.Msg{
+	"broker.id":                           "brokers are numbered automatically: broker-1 has broker.id 1",
+	"node.id":                             "brokers are numbered automatically: broker-1 has node.id 1",
+	"process.roles":                       "use coordination: kraft and controllers: combined",
+	"zookeeper.connect":                   "use coordination: zookeeper and zookeepers: 3",
+	"controller.quorum.voters":            "use coordination: kraft and controllers: 3",
+	"controller.quorum.bootstrap.servers": "use coordination: kraft and controllers: 3",
+	"eligible.leader.replicas.enable":     "use eligible.leader.replicas.version: 1, the feature flag that replaces it in 4.x",
+	"num.partitions":                      "use `partitionsPerTopic` under `workload:`, or `partitions:` in a stream",
+	"group.id":                            "use `group:` under the consumers of a stream",
+	"bootstrap.servers":                   "use `at:` under the producers or consumers of a stream",
 }

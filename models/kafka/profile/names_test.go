@@ -45,7 +45,7 @@ func TestSettingsWithoutARow(t *testing.T) {
 	require.Len(t, problems, 3)
 	for _, p := range problems[:2] {
 		require.True(t, p.Warn)
-		require.Contains(t, p.Text, "not simulated")
+		require.Contains(t, p.Text.En, "not simulated")
 	}
 	require.False(t, problems[2].Warn)
 	require.Equal(t, "cordoned.log.dirs", problems[2].Hint)

@@ -29,11 +29,11 @@ const (
 )
 
 // Table is Kafka's.
-func Table() *models.Table { return translated() }
+func Table() *models.Table { return completed() }
 
-var translated = sync.OnceValue(func() *models.Table {
+var completed = sync.OnceValue(func() *models.Table {
 	addIdle(&table)
-	return table.Translate()
+	return &table
 })
 
 var table = models.Table{
@@ -41,16 +41,18 @@ var table = models.Table{
 	Default: "3.9",
 	Stream:  "topic",
 	Versions: []models.VersionLine{
-		{Name: "0.10", Last: "0.10.2.2", Built: true, Doc: models.Doc("followers truncate to the high watermark; unclean leader election is enabled by default")},
-		{Name: "2.4", Last: "2.4.1", Built: true, Doc: models.Doc("uses leader epochs; the leader writes ISR changes to ZooKeeper; the session timeout is 6 s")},
-		{Name: "2.8", Last: "2.8.2", Built: true, Doc: models.Doc("ISR changes go through the controller (AlterPartition); followers truncate on fetch; first KRaft preview")},
-		{Name: "3.6", Last: "3.6.2", Built: true, Doc: models.Doc("acks=all and idempotence are the defaults; the high watermark still advances when the ISR is smaller than min.insync.replicas")},
-		{Name: "3.9", Last: "3.9.1", Built: true, Doc: models.Doc("the last release with ZooKeeper; the high watermark stops advancing when the ISR is smaller than min.insync.replicas")},
-		{Name: "4.1", Last: "4.1.0", Built: true, Doc: models.Doc("KRaft only; eligible leader replicas (KIP-966) are enabled in new clusters")},
-		{Name: "4.2", Last: "4.2.1", Built: true, Doc: models.Doc("same failover behaviour as 4.1; its upgrade notes list no change that affects availability")},
-		{Name: "4.3", Last: "4.3.1", Built: true, Doc: models.Doc("same failover behaviour as 4.2; a group with the consumer protocol gets a new assignment " +
-			"at most once a second")},
-		{Name: "4.4", Last: "4.4.0", Built: true, Doc: models.Doc("same defaults as 4.3 for replication, elections and heartbeats")},
+		{Name: "0.10", Last: "0.10.2.2", Built: true, Doc: "followers truncate to the high watermark; unclean leader election is enabled by default"},
+		{Name: "2.4", Last: "2.4.1", Built: true, Doc: "uses leader epochs; the leader writes ISR changes to ZooKeeper; the session timeout is 6 s"},
+		{Name: "2.8", Last: "2.8.2", Built: true, Doc: "ISR changes go through the controller (AlterPartition); followers truncate on fetch; first KRaft preview"},
+		{Name: "3.6", Last: "3.6.2", Built: true,
+			Doc: "acks=all and idempotence are the defaults; the high watermark still advances when the ISR is smaller than min.insync.replicas"},
+		{Name: "3.9", Last: "3.9.1", Built: true,
+			Doc: "the last release with ZooKeeper; the high watermark stops advancing when the ISR is smaller than min.insync.replicas"},
+		{Name: "4.1", Last: "4.1.0", Built: true, Doc: "KRaft only; eligible leader replicas (KIP-966) are enabled in new clusters"},
+		{Name: "4.2", Last: "4.2.1", Built: true, Doc: "same failover behaviour as 4.1; its upgrade notes list no change that affects availability"},
+		{Name: "4.3", Last: "4.3.1", Built: true, Doc: "same failover behaviour as 4.2; a group with the consumer protocol gets a new assignment " +
+			"at most once a second"},
+		{Name: "4.4", Last: "4.4.0", Built: true, Doc: "same defaults as 4.3 for replication, elections and heartbeats"},
 	},
 	OtherReleases: strings.Fields(`0.7.2 0.8.2.2 0.9.0.1 0.11.0.3 1.0.2 1.1.1 2.0.1 2.1.1 2.2.2 2.3.1 2.5.1 2.6.3 2.7.2
 		3.0.2 3.1.2 3.2.3 3.3.2 3.4.1 3.5.2 3.7.2 3.8.1 4.0.1`),
@@ -62,36 +64,36 @@ var table = models.Table{
 	Instead:  instead,
 	Quirks:   quirks,
 	Roles: []models.Word{
-		{Name: "leader", Arg: "partition", Doc: models.Doc("the leader of a partition")},
-		{Name: "coordinator", Doc: models.Doc("the active controller")},
-		{Name: "controller", Doc: models.Doc("the broker or node that is the active controller")},
-		{Name: "zookeeper", Doc: models.Doc("the ZooKeeper servers")},
-		{Name: "group-coordinator", Arg: "member", Doc: models.Doc("the broker that coordinates a consumer group")},
+		{Name: "leader", Arg: "partition", Doc: "the leader of a partition"},
+		{Name: "coordinator", Doc: "the active controller"},
+		{Name: "controller", Doc: "the broker or node that is the active controller"},
+		{Name: "zookeeper", Doc: "the ZooKeeper servers"},
+		{Name: "group-coordinator", Arg: "member", Doc: "the broker that coordinates a consumer group"},
 	},
 	Events: []models.Word{
-		{Name: "isr-shrink", Doc: models.Doc("a replica was removed from the ISR")},
-		{Name: "isr-expand", Doc: models.Doc("a replica joined the ISR")},
-		{Name: "leader-elected", Doc: models.Doc("a partition leader was elected")},
-		{Name: "leader-lost", Doc: models.Doc("a partition lost its leader")},
-		{Name: "controller-elected", Doc: models.Doc("a new controller became active")},
-		{Name: "session-expired", Doc: models.Doc("a ZooKeeper session expired")},
-		{Name: "broker-fenced", Doc: models.Doc("a KRaft controller fenced a broker")},
-		{Name: "config-changed", Doc: models.Doc("a broker applied a dynamic configuration change")},
-		{Name: "reassignment-started", Doc: models.Doc("a partition reassignment started")},
-		{Name: "reassignment-finished", Doc: models.Doc("a partition reassignment completed")},
-		{Name: "truncated", Doc: models.Doc("a replica truncated its log")},
-		{Name: "hw-stalled", Doc: models.Doc("the high watermark stopped advancing")},
+		{Name: "isr-shrink", Doc: "a replica was removed from the ISR"},
+		{Name: "isr-expand", Doc: "a replica joined the ISR"},
+		{Name: "leader-elected", Doc: "a partition leader was elected"},
+		{Name: "leader-lost", Doc: "a partition lost its leader"},
+		{Name: "controller-elected", Doc: "a new controller became active"},
+		{Name: "session-expired", Doc: "a ZooKeeper session expired"},
+		{Name: "broker-fenced", Doc: "a KRaft controller fenced a broker"},
+		{Name: "config-changed", Doc: "a broker applied a dynamic configuration change"},
+		{Name: "reassignment-started", Doc: "a partition reassignment started"},
+		{Name: "reassignment-finished", Doc: "a partition reassignment completed"},
+		{Name: "truncated", Doc: "a replica truncated its log"},
+		{Name: "hw-stalled", Doc: "the high watermark stopped advancing"},
 	},
 	Metrics: []models.Word{
 		{Name: "elections"}, {Name: "isr_min"}, {Name: "isr_shrinks"}, {Name: "truncated"}, {Name: "split_brain"},
 	},
 	Processes: []models.Word{
-		{Name: "zookeeper", Doc: models.Doc("the ZooKeeper server on the host")},
-		{Name: "controller", Doc: models.Doc("the dedicated KRaft controller on the host")},
+		{Name: "zookeeper", Doc: "the ZooKeeper server on the host"},
+		{Name: "controller", Doc: "the dedicated KRaft controller on the host"},
 	},
-	Hosts:      hosts,
-	Check:      check,
-	NobodyText: nobody,
+	Hosts:  hosts,
+	Check:  check,
+	Nobody: nobody,
 }
 
 // from builds a default with its history: from("10000", "2.5", "30000").
@@ -107,16 +109,16 @@ const (
 // has none where both kinds existed, so that a file says which one it means.
 var topology = []models.Setting{
 	{Name: "brokers", Kind: models.KindInt, Min: 1, Max: 100, Defaults: from("3"), Effect: true,
-		Doc: models.Doc("The number of brokers, named broker-1, broker-2 and so on.")},
+		Doc: "The number of brokers, named broker-1, broker-2 and so on."},
 	{Name: "coordination", Kind: models.KindEnum, Enum: []string{"zookeeper", "kraft"}, Effect: true,
 		Defaults: from("zookeeper", "2.8", "", "4.0", "kraft"), Source: "KIP-500",
-		Doc: models.Doc("Whether ZooKeeper or a KRaft quorum stores the metadata and detects broker failures.")},
+		Doc: "Whether ZooKeeper or a KRaft quorum stores the metadata and detects broker failures."},
 	{Name: "zookeepers", Kind: models.KindInt, Min: 1, Max: 9, Defaults: from("3"), OnlyWith: withZooKeeper, Effect: true,
-		Doc: models.Doc("The number of ZooKeeper servers, each on its own host.")},
+		Doc: "The number of ZooKeeper servers, each on its own host."},
 	{Name: "controllers", Kind: models.KindString, Defaults: from("3"), OnlyWith: withKRaft, Effect: true,
-		Doc: models.Doc("The number of dedicated KRaft controllers. If set to `combined`, the first three brokers also act as controllers (process.roles=broker,controller).")},
+		Doc: "The number of dedicated KRaft controllers. If set to `combined`, the first three brokers also act as controllers (process.roles=broker,controller)."},
 	{Name: "disks", Kind: models.KindInt, Min: 1, Max: 16, Defaults: from("1"), Effect: true,
-		Doc: models.Doc("The number of disks per broker, each with one log directory.")},
+		Doc: "The number of disks per broker, each with one log directory."},
 }
 
 func settings() []models.Setting {

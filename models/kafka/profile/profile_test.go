@@ -4,8 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/mqsim/mqsim/models"
 	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/models"
 )
 
 // TestTable checks the table against itself: no name twice, defaults that parse and are in order,
@@ -20,7 +21,7 @@ func TestTable(t *testing.T) {
 			require.False(t, seen[key], "%s twice", key)
 			seen[key] = true
 			require.NotEmpty(t, s.Doc, key)
-			require.NotEmpty(t, s.DocZH, key)
+			require.NotEmpty(t, s.Doc.In("zh"), key)
 			last := ""
 			for _, d := range s.Defaults {
 				require.Positive(t, models.CompareVersions(d.From, last)+map[bool]int{true: 1}[last == "" && d.From == ""], key)
@@ -38,7 +39,7 @@ func TestTable(t *testing.T) {
 		}
 	}
 	for _, q := range tab.Quirks {
-		require.NotEmpty(t, q.DocZH, q.Name)
+		require.NotEmpty(t, q.Doc.In("zh"), q.Name)
 		require.NotEmpty(t, q.Where, q.Name)
 	}
 }
@@ -150,7 +151,7 @@ func TestRefused(t *testing.T) {
 		require.Empty(t, problems)
 		var got []string
 		for _, p := range Table().Check(sys, r, []models.Stream{{Name: "t0", Producers: make([]models.ProducerGroup, 1)}}) {
-			got = append(got, p.Text)
+			got = append(got, p.Text.En)
 		}
 		require.Equal(t, c.want, strings.Join(got, "; "), "%s %v", c.version, c.set)
 	}

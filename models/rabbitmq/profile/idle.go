@@ -1,6 +1,9 @@
 package profile
 
-import "github.com/mqsim/mqsim/models"
+import (
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/models"
+)
 
 // idle are the other settings of rabbitmq.conf (rabbit.schema and those of the usual plugins): what a real configuration may
 // hold and nothing here depends on.
@@ -54,10 +57,10 @@ var access = models.Names{
 }
 
 // instead are settings that a scenario expresses in another way, and what study notes recommend in vain.
-var instead = map[string]string{
-	"vm_memory_high_watermark.absolute": models.Doc("use vm_memory_high_watermark, a fraction of the memory set with cpu: {memory: 8GiB}"),
-	"disk_free_limit.relative":          models.Doc("use disk_free_limit, in bytes"),
-	"default_queue_type":                models.Doc("use queue: {x-queue-type: quorum}"),
-	"queue-type":                        models.Doc("a policy cannot change the type of a queue; use queue: {x-queue-type: quorum}"),
-	"ha-mode=quorum":                    models.Doc("ha-mode must be all, exactly or nodes; for a quorum queue, use queue: {x-queue-type: quorum}"),
+var instead = map[string]i18n.Msg{
+	"vm_memory_high_watermark.absolute": "use vm_memory_high_watermark, a fraction of the memory set with cpu: {memory: 8GiB}",
+	"disk_free_limit.relative":          "use disk_free_limit, in bytes",
+	"default_queue_type":                "use queue: {x-queue-type: quorum}",
+	"queue-type":                        "a policy cannot change the type of a queue; use queue: {x-queue-type: quorum}",
+	"ha-mode=quorum":                    "ha-mode must be all, exactly or nodes; for a quorum queue, use queue: {x-queue-type: quorum}",
 }

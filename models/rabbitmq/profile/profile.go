@@ -6,7 +6,6 @@ package profile
 
 import (
 	"strings"
-	"sync"
 
 	"github.com/mqsim/mqsim/models"
 )
@@ -31,9 +30,7 @@ const (
 )
 
 // Table is RabbitMQ's.
-func Table() *models.Table { return translated() }
-
-var translated = sync.OnceValue(table.Translate)
+func Table() *models.Table { return &table }
 
 var table = models.Table{
 	Model:   "rabbitmq",
@@ -42,17 +39,20 @@ var table = models.Table{
 	// A line's Last is the newest patch that has what the line is known for: the double debit of mirrors
 	// (quirk double-mirror-debit) was measured on 3.10.8 and is gone in 3.10.25.
 	Versions: []models.VersionLine{
-		{Name: "3.3", Last: "3.3.4", Built: true, Doc: models.Doc("with pause_minority, the minority side still confirms messages; this is the version that Jepsen tested in 2014")},
-		{Name: "3.7", Last: "3.7.28", Built: true, Doc: models.Doc("messages in flight to a queue whose node goes down are confirmed")},
-		{Name: "3.8", Last: "3.8.34", Built: true, Doc: models.Doc("messages in flight to a queue whose node goes down are nacked; adds quorum queues")},
-		{Name: "3.9", Last: "3.9.29", Built: true, Doc: models.Doc("adds streams")},
-		{Name: "3.10", Last: "3.10.25", Built: true, Doc: models.Doc("messages for a queue whose node is down are confirmed but dropped; compared against a real 3.10.8 cluster")},
-		{Name: "3.11", Last: "3.11.28", Built: true, Doc: models.Doc("a durable queue stays routable while its node is down, so publishes are nacked")},
-		{Name: "3.12", Last: "3.12.14", Built: true, Doc: models.Doc("the last release that confirms only after an fsync; classic queues keep few messages in memory")},
-		{Name: "3.13", Last: "3.13.7", Built: true, Doc: models.Doc("the shared message store no longer calls fsync before a confirm")},
-		{Name: "4.0", Last: "4.0.9", Built: true, Doc: models.Doc("mirrored queues are removed; classic queues support only version 2")},
-		{Name: "4.2", Last: "4.2.9", Built: true, Doc: models.Doc("metadata is stored in Khepri by default: the minority side cannot change it, so no network partition handling is needed")},
-		{Name: "4.3", Last: "4.3.5", Built: true, Doc: models.Doc("Khepri only; non-durable, non-exclusive queues are rejected")},
+		{Name: "3.3", Last: "3.3.4", Built: true,
+			Doc: "with pause_minority, the minority side still confirms messages; this is the version that Jepsen tested in 2014"},
+		{Name: "3.7", Last: "3.7.28", Built: true, Doc: "messages in flight to a queue whose node goes down are confirmed"},
+		{Name: "3.8", Last: "3.8.34", Built: true, Doc: "messages in flight to a queue whose node goes down are nacked; adds quorum queues"},
+		{Name: "3.9", Last: "3.9.29", Built: true, Doc: "adds streams"},
+		{Name: "3.10", Last: "3.10.25", Built: true,
+			Doc: "messages for a queue whose node is down are confirmed but dropped; compared against a real 3.10.8 cluster"},
+		{Name: "3.11", Last: "3.11.28", Built: true, Doc: "a durable queue stays routable while its node is down, so publishes are nacked"},
+		{Name: "3.12", Last: "3.12.14", Built: true, Doc: "the last release that confirms only after an fsync; classic queues keep few messages in memory"},
+		{Name: "3.13", Last: "3.13.7", Built: true, Doc: "the shared message store no longer calls fsync before a confirm"},
+		{Name: "4.0", Last: "4.0.9", Built: true, Doc: "mirrored queues are removed; classic queues support only version 2"},
+		{Name: "4.2", Last: "4.2.9", Built: true,
+			Doc: "metadata is stored in Khepri by default: the minority side cannot change it, so no network partition handling is needed"},
+		{Name: "4.3", Last: "4.3.5", Built: true, Doc: "Khepri only; non-durable, non-exclusive queues are rejected"},
 	},
 	OtherReleases: strings.Fields(`2.8.7 3.0.4 3.1.5 3.2.4 3.4.4 3.5.7 3.6.16 4.1.8`),
 	Sections:      []models.Section{models.Broker, models.Queue, models.Policy, models.ProducerSection, models.ConsumerSection},
@@ -64,37 +64,37 @@ var table = models.Table{
 	Instead:       instead,
 	Quirks:        quirks,
 	Roles: []models.Word{
-		{Name: "home", Arg: "partition", Doc: models.Doc("the node that hosts a queue or its master")},
-		{Name: "leader", Arg: "partition", Doc: models.Doc("the node of a queue's master or leader")},
-		{Name: "follower", Arg: "partition", Doc: models.Doc("the nodes of a quorum queue's followers")},
-		{Name: "mirror", Arg: "partition", Doc: models.Doc("the nodes of a queue's mirrors, oldest first")},
+		{Name: "home", Arg: "partition", Doc: "the node that hosts a queue or its master"},
+		{Name: "leader", Arg: "partition", Doc: "the node of a queue's master or leader"},
+		{Name: "follower", Arg: "partition", Doc: "the nodes of a quorum queue's followers"},
+		{Name: "mirror", Arg: "partition", Doc: "the nodes of a queue's mirrors, oldest first"},
 	},
 	Events: []models.Word{
-		{Name: "node-down", Doc: models.Doc("a node marked another node as down")},
-		{Name: "node-up", Doc: models.Doc("a node detected that another node is up")},
-		{Name: "promoted", Doc: models.Doc("a mirror was promoted to master")},
-		{Name: "mirror-joined", Doc: models.Doc("a mirror was added to a queue")},
-		{Name: "sync-started", Doc: models.Doc("a master started synchronising its mirrors")},
-		{Name: "sync-finished", Doc: models.Doc("mirror synchronisation finished")},
-		{Name: "node-paused", Doc: models.Doc("a node on the minority side paused itself")},
-		{Name: "node-resumed", Doc: models.Doc("a paused node resumed")},
-		{Name: "node-drained", Doc: models.Doc("a node was put into maintenance mode")},
-		{Name: "node-revived", Doc: models.Doc("a node left maintenance mode")},
-		{Name: "partition-detected", Doc: models.Doc("nodes reconnected and detected that they had been partitioned")},
-		{Name: "leader-elected", Doc: models.Doc("a queue got a new master or leader")},
-		{Name: "alarm-set", Doc: models.Doc("a memory or disk alarm was raised, which blocks publishers")},
-		{Name: "alarm-cleared", Doc: models.Doc("a memory or disk alarm was cleared")},
+		{Name: "node-down", Doc: "a node marked another node as down"},
+		{Name: "node-up", Doc: "a node detected that another node is up"},
+		{Name: "promoted", Doc: "a mirror was promoted to master"},
+		{Name: "mirror-joined", Doc: "a mirror was added to a queue"},
+		{Name: "sync-started", Doc: "a master started synchronising its mirrors"},
+		{Name: "sync-finished", Doc: "mirror synchronisation finished"},
+		{Name: "node-paused", Doc: "a node on the minority side paused itself"},
+		{Name: "node-resumed", Doc: "a paused node resumed"},
+		{Name: "node-drained", Doc: "a node was put into maintenance mode"},
+		{Name: "node-revived", Doc: "a node left maintenance mode"},
+		{Name: "partition-detected", Doc: "nodes reconnected and detected that they had been partitioned"},
+		{Name: "leader-elected", Doc: "a queue got a new master or leader"},
+		{Name: "alarm-set", Doc: "a memory or disk alarm was raised, which blocks publishers"},
+		{Name: "alarm-cleared", Doc: "a memory or disk alarm was cleared"},
 	},
 	Metrics: []models.Word{
 		{Name: "nacked"}, {Name: "returned"}, {Name: "elections"}, {Name: "promoted_unsynced"}, {Name: "split_brain"},
 	},
 	Processes: []models.Word{
-		{Name: "app", Doc: models.Doc("only the RabbitMQ application, not its Erlang VM, so connections to other nodes stay up")},
-		{Name: "queue", Doc: models.Doc("the process of one queue")},
+		{Name: "app", Doc: "only the RabbitMQ application, not its Erlang VM, so connections to other nodes stay up"},
+		{Name: "queue", Doc: "the process of one queue"},
 	},
-	Hosts:      hosts,
-	Check:      check,
-	NobodyText: nobody,
+	Hosts:  hosts,
+	Check:  check,
+	Nobody: nobody,
 
 	IgnoresPolicy: ignoresPolicy,
 }
@@ -104,9 +104,10 @@ var from = models.ListDefaults
 
 var topology = []models.Setting{
 	{Name: "nodes", Kind: models.KindInt, Min: 1, Max: 100, Defaults: from("3"), Effect: true,
-		Doc: models.Doc("The number of nodes, named n1, n2 and so on.")},
+		Doc: "The number of nodes, named n1, n2 and so on."},
 	{Name: "exchanges", Kind: models.KindString, Effect: true, Source: "exchanges.md",
-		Doc: models.Doc("The exchanges to declare at the start, such as [orders:topic, unrouted:fanout]. The types are direct, fanout and topic; append :transient for a non-durable one.")},
+		Doc: "The exchanges to declare at the start, such as [orders:topic, unrouted:fanout]. The types are direct, fanout and topic; append :transient for " +
+			"a non-durable one."},
 }
 
 func settings() []models.Setting {

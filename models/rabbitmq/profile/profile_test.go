@@ -4,8 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/mqsim/mqsim/models"
 	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/models"
 )
 
 // TestTable checks the table against itself: no name twice, defaults that parse and are in order,
@@ -20,7 +21,7 @@ func TestTable(t *testing.T) {
 			require.False(t, seen[key], "%s twice", key)
 			seen[key] = true
 			require.NotEmpty(t, s.Doc, key)
-			require.NotEmpty(t, s.DocZH, key)
+			require.NotEmpty(t, s.Doc.In("zh"), key)
 			for j, d := range s.Defaults {
 				if j > 0 {
 					require.Positive(t, models.CompareVersions(d.From, s.Defaults[j-1].From), key)
@@ -38,7 +39,7 @@ func TestTable(t *testing.T) {
 		}
 	}
 	for _, q := range tab.Quirks {
-		require.NotEmpty(t, q.DocZH, q.Name)
+		require.NotEmpty(t, q.Doc.In("zh"), q.Name)
 		require.NotEmpty(t, q.Source, q.Name)
 	}
 }
@@ -125,7 +126,7 @@ func TestPolicies(t *testing.T) {
 		sys, r := resolve(t, "3.12", map[models.Section]models.Settings{models.Policy: c.policy})
 		var got []string
 		for _, p := range check(sys, r, nil) {
-			got = append(got, p.Text)
+			got = append(got, p.Text.En)
 		}
 		require.Equal(t, c.want, strings.Join(got, "; "))
 	}
@@ -163,7 +164,7 @@ func TestFourDotX(t *testing.T) {
 		}
 		var got []string
 		for _, p := range problems {
-			got = append(got, p.Text)
+			got = append(got, p.Text.En)
 		}
 		require.Equal(t, c.want, strings.Join(got, "; "), "%s %v", c.version, c.set)
 	}
@@ -192,7 +193,7 @@ func TestSpentSettings(t *testing.T) {
 		var got []string
 		for _, p := range problems {
 			require.True(t, p.Warn, c.name)
-			got = append(got, p.Text)
+			got = append(got, p.Text.En)
 		}
 		require.Equal(t, c.want, strings.Join(got, "; "), "%s in %s", c.name, c.version)
 	}

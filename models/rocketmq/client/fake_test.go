@@ -157,7 +157,7 @@ func newFake(t *testing.T, d *datadriven.TestData) *fake {
 	}
 	set, problems := models.Resolve(profile.Table(), sys)
 	if len(problems) > 0 {
-		t.Fatal(problems[0].Text)
+		t.Fatal(problems[0].Text.En)
 	}
 	h := f.w.AddHost("client", sim.HostSpec{Cores: 4})
 	h.Install(models.ClientService, sim.Range{}, func() sim.Program {

@@ -1,6 +1,9 @@
 package profile
 
-import "github.com/mqsim/mqsim/models"
+import (
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/models"
+)
 
 // idle are the other settings of the manual (BrokerConfig, MessageStoreConfig, NettyServerConfig, TopicConfig, ClientConfig,
 // DefaultMQProducer, DefaultMQPushConsumer): what a real configuration may hold and nothing here depends on.
@@ -113,22 +116,22 @@ var access = models.Names{
 }
 
 // instead are settings that a scenario expresses in another way.
-var instead = map[string]string{
-	"brokerId":                  models.Doc("brokers are numbered automatically: broker-a-0 has brokerId 0 and is the master"),
-	"brokerName":                models.Doc("broker groups are named a, b and so on; set their number with brokerGroups: 2"),
-	"namesrvAddr":               models.Doc("set nameservers: 2 under the name of the system; brokers and clients get the addresses automatically"),
-	"enableDLegerCommitLog":     models.Doc("use mode: dledger"),
-	"dLegerGroup":               models.Doc("use mode: dledger"),
-	"dLegerPeers":               models.Doc("use mode: dledger and slaves: 2"),
-	"dLegerSelfId":              models.Doc("use mode: dledger"),
-	"enableControllerMode":      models.Doc("use mode: controller"),
-	"controllerAddr":            models.Doc("use mode: controller and controllers: 3"),
-	"enableSlaveActingMaster":   models.Doc("use mode: acting-master"),
-	"enableControllerInNamesrv": models.Doc("use mode: controller; in mqsim, controllers always run on dedicated hosts"),
-	"controllerDLegerGroup":     models.Doc("use mode: controller and controllers: 3"),
-	"controllerDLegerPeers":     models.Doc("use mode: controller and controllers: 3"),
-	"controllerDLegerSelfId":    models.Doc("use mode: controller and controllers: 3"),
-	"readQueueNums":             models.Doc("use `partitionsPerTopic` under `workload:`, or `partitions:` in a stream"),
-	"writeQueueNums":            models.Doc("use `partitionsPerTopic` under `workload:`, or `partitions:` in a stream"),
-	"consumerGroup":             models.Doc("use `group:` under the consumers of a stream"),
+var instead = map[string]i18n.Msg{
+	"brokerId":                  "brokers are numbered automatically: broker-a-0 has brokerId 0 and is the master",
+	"brokerName":                "broker groups are named a, b and so on; set their number with brokerGroups: 2",
+	"namesrvAddr":               "set nameservers: 2 under the name of the system; brokers and clients get the addresses automatically",
+	"enableDLegerCommitLog":     "use mode: dledger",
+	"dLegerGroup":               "use mode: dledger",
+	"dLegerPeers":               "use mode: dledger and slaves: 2",
+	"dLegerSelfId":              "use mode: dledger",
+	"enableControllerMode":      "use mode: controller",
+	"controllerAddr":            "use mode: controller and controllers: 3",
+	"enableSlaveActingMaster":   "use mode: acting-master",
+	"enableControllerInNamesrv": "use mode: controller; in mqsim, controllers always run on dedicated hosts",
+	"controllerDLegerGroup":     "use mode: controller and controllers: 3",
+	"controllerDLegerPeers":     "use mode: controller and controllers: 3",
+	"controllerDLegerSelfId":    "use mode: controller and controllers: 3",
+	"readQueueNums":             "use `partitionsPerTopic` under `workload:`, or `partitions:` in a stream",
+	"writeQueueNums":            "use `partitionsPerTopic` under `workload:`, or `partitions:` in a stream",
+	"consumerGroup":             "use `group:` under the consumers of a stream",
 }

@@ -5,7 +5,6 @@ package profile
 
 import (
 	"strings"
-	"sync"
 
 	"github.com/mqsim/mqsim/models"
 )
@@ -34,19 +33,21 @@ func Statuses() []string {
 }
 
 // Table is RocketMQ's.
-func Table() *models.Table { return translated() }
-
-var translated = sync.OnceValue(table.Translate)
+func Table() *models.Table { return &table }
 
 var table = models.Table{
 	Model:   "rocketmq",
 	Default: "4.9",
 	Stream:  "topic",
 	Versions: []models.VersionLine{
-		{Name: "4.3", Last: "4.3.2", Built: true, Doc: models.Doc("a send blocks its thread while waiting first for the flush and then for the slave; slaves sync metadata every 60 s; no DLedger")},
-		{Name: "4.9", Last: "4.9.8", Built: true, Doc: models.Doc("the last 4.x release: the broker waits for flush and replication in parallel, and a SYNC_MASTER without a slave returns a status other than SEND_OK")},
-		{Name: "5.3", Last: "5.3.3", Built: true, Doc: models.Doc("adds inSyncReplicas, controller mode and acting masters; slaves reject pulls unless slaveReadEnable is set")},
-		{Name: "5.5", Last: "5.5.1", Built: true, Doc: models.Doc("a failed fsync is no longer treated as successful; a master stops waiting for a disconnected replica without waiting for the controllers to confirm its removal; recovery reads at most ten CommitLog files")},
+		{Name: "4.3", Last: "4.3.2", Built: true,
+			Doc: "a send blocks its thread while waiting first for the flush and then for the slave; slaves sync metadata every 60 s; no DLedger"},
+		{Name: "4.9", Last: "4.9.8", Built: true,
+			Doc: "the last 4.x release: the broker waits for flush and replication in parallel, and a SYNC_MASTER without a slave returns a status other than SEND_OK"},
+		{Name: "5.3", Last: "5.3.3", Built: true, Doc: "adds inSyncReplicas, controller mode and acting masters; slaves reject pulls unless slaveReadEnable is set"},
+		{Name: "5.5", Last: "5.5.1", Built: true,
+			Doc: "a failed fsync is no longer treated as successful; a master stops waiting for a disconnected replica without waiting for the controllers to " +
+				"confirm its removal; recovery reads at most ten CommitLog files"},
 	},
 	OtherReleases: strings.Fields(`3.2.6 3.4.6 3.5.8 4.0.0 4.1.0 4.2.0 4.4.0 4.5.2 4.6.1 4.7.1 4.8.0 5.0.0 5.1.4 5.2.0 5.4.0`),
 	Sections:      []models.Section{models.Broker, models.Topic, models.ProducerSection, models.ConsumerSection},
@@ -58,33 +59,33 @@ var table = models.Table{
 	Instead:       instead,
 	Quirks:        quirks,
 	Roles: []models.Word{
-		{Name: "coordinator", Doc: models.Doc("the NameServers, starting with namesrv-1")},
-		{Name: "namesrv", Doc: models.Doc("the NameServers")},
-		{Name: "controller", Doc: models.Doc("the controllers, starting with their leader (mode: controller)")},
-		{Name: "master", Arg: "group", Doc: models.Doc("the master of a broker group")},
-		{Name: "slave", Arg: "group", Doc: models.Doc("the slaves of a broker group")},
+		{Name: "coordinator", Doc: "the NameServers, starting with namesrv-1"},
+		{Name: "namesrv", Doc: "the NameServers"},
+		{Name: "controller", Doc: "the controllers, starting with their leader (mode: controller)"},
+		{Name: "master", Arg: "group", Doc: "the master of a broker group"},
+		{Name: "slave", Arg: "group", Doc: "the slaves of a broker group"},
 	},
 	Events: []models.Word{
-		{Name: "master-registered", Doc: models.Doc("a master registered with a NameServer")},
-		{Name: "route-removed", Doc: models.Doc("a NameServer removed a broker from its routes")},
-		{Name: "slave-connected", Doc: models.Doc("a slave opened its replication connection to the master")},
-		{Name: "slave-caught-up", Doc: models.Doc("a slave caught up with its master")},
-		{Name: "sync-timeout", Doc: models.Doc("a send timed out waiting for a slave")},
-		{Name: "role-changed", Doc: models.Doc("a broker became master or slave")},
-		{Name: "master-elected", Doc: models.Doc("the controllers elected a master")},
-		{Name: "controller-elected", Doc: models.Doc("a controller became the leader")},
-		{Name: "sync-state-set", Doc: models.Doc("the SyncStateSet of a master changed")},
+		{Name: "master-registered", Doc: "a master registered with a NameServer"},
+		{Name: "route-removed", Doc: "a NameServer removed a broker from its routes"},
+		{Name: "slave-connected", Doc: "a slave opened its replication connection to the master"},
+		{Name: "slave-caught-up", Doc: "a slave caught up with its master"},
+		{Name: "sync-timeout", Doc: "a send timed out waiting for a slave"},
+		{Name: "role-changed", Doc: "a broker became master or slave"},
+		{Name: "master-elected", Doc: "the controllers elected a master"},
+		{Name: "controller-elected", Doc: "a controller became the leader"},
+		{Name: "sync-state-set", Doc: "the SyncStateSet of a master changed"},
 	},
 	Metrics:  []models.Word{{Name: "elections"}, {Name: "split_brain"}, {Name: "send_status"}},
 	Statuses: Statuses(),
 	Processes: []models.Word{
-		{Name: "namesrv", Doc: models.Doc("the NameServer on the host")},
-		{Name: "controller", Doc: models.Doc("the controller on the host")},
+		{Name: "namesrv", Doc: "the NameServer on the host"},
+		{Name: "controller", Doc: "the controller on the host"},
 	},
-	Hosts:      hosts,
-	Groups:     Groups,
-	Check:      check,
-	NobodyText: nobody,
+	Hosts:  hosts,
+	Groups: Groups,
+	Check:  check,
+	Nobody: nobody,
 }
 
 // from builds a default with its history: from("6000", "5.0", "24000").
@@ -101,21 +102,23 @@ var topology = []models.Setting{
 	{Name: "mode", Kind: models.KindEnum, Enum: []string{"classic", "acting-master", "dledger", "controller"},
 		Defaults: from("classic"), Effect: true,
 		Source: "docs/en/architecture.md, docs/en/controller/design.md, docs/cn/SlaveActingMasterMode.md",
-		Doc:    models.Doc("The high availability mode, which determines what happens when a master fails: there is no failover, a slave acts as a read-only master, or a new master is elected.")},
+		Doc: "The high availability mode, which determines what happens when a master fails: there is no failover, a slave acts as a read-only master, " +
+			"or a new master is elected."},
 	{Name: "brokerGroups", Kind: models.KindInt, Min: 1, Max: 26, Defaults: from("1"), Effect: true,
-		Doc: models.Doc("The number of broker groups, named a, b and so on. Each has one master, and a topic has queues in every group.")},
+		Doc: "The number of broker groups, named a, b and so on. Each has one master, and a topic has queues in every group."},
 	{Name: "slaves", Kind: models.KindInt, Min: 0, Max: 9, Defaults: from("1"), DefaultWith: []string{withDLedger, "2"}, Effect: true,
 		Source: "docs/en/dledger/deploy_guide.md",
-		Doc:    models.Doc("The number of slaves per master. DLedger needs a majority, so a group of one master and one slave tolerates no failure.")},
+		Doc:    "The number of slaves per master. DLedger needs a majority, so a group of one master and one slave tolerates no failure."},
 	{Name: "nameservers", Kind: models.KindInt, Min: 1, Max: 9, Defaults: from("2"), Effect: true,
-		Doc: models.Doc("The number of NameServers, each on its own host. Brokers register with all of them.")},
+		Doc: "The number of NameServers, each on its own host. Brokers register with all of them."},
 	{Name: "controllers", Kind: models.KindInt, Min: 1, Max: 9, Defaults: from("3"), OnlyWith: withController, Effect: true,
-		Doc: models.Doc("The number of controllers, each on its own host.")},
+		Doc: "The number of controllers, each on its own host."},
 }
 
 var topicRows = []models.Setting{
 	{Name: "order", Kind: models.KindBool, Defaults: from("false"), Effect: true, Source: "UpdateTopicSubCommand.java (-o), MQClientInstance.topicRouteData2TopicPublishInfo",
-		Doc: models.Doc("Whether the topic is strictly ordered: NameServers keep a fixed list of its queues, so a key maps to the same queue even while that queue's master is down.")},
+		Doc: "Whether the topic is strictly ordered: NameServers keep a fixed list of its queues, so a key maps to the same queue even while that queue's " +
+			"master is down."},
 }
 
 func settings() []models.Setting {

@@ -3,9 +3,10 @@ package profile
 import (
 	"testing"
 
+	"github.com/stretchr/testify/require"
+
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
-	"github.com/stretchr/testify/require"
 )
 
 // TestTable checks the table against itself: no name twice, defaults that parse and are in order, both
@@ -20,7 +21,7 @@ func TestTable(t *testing.T) {
 			require.False(t, seen[key], "%s twice", key)
 			seen[key] = true
 			require.NotEmpty(t, s.Doc, key)
-			require.NotEmpty(t, s.DocZH, key)
+			require.NotEmpty(t, s.Doc.In("zh"), key)
 			last := ""
 			for _, d := range s.Defaults {
 				if last != "" {
@@ -33,7 +34,7 @@ func TestTable(t *testing.T) {
 		}
 	}
 	for _, q := range tab.Quirks {
-		require.NotEmpty(t, q.DocZH, q.Name)
+		require.NotEmpty(t, q.Doc.In("zh"), q.Name)
 		require.NotEmpty(t, q.Where, q.Name)
 		require.NotEmpty(t, q.Source, q.Name)
 	}
@@ -132,7 +133,7 @@ func TestGroupsThatShareTheirMembers(t *testing.T) {
 	require.Len(t, found, 1)
 	require.True(t, found[0].Warn)
 	require.Equal(t, 7, found[0].Pos.Line)
-	require.Contains(t, found[0].Text, "group a also subscribes to t0")
+	require.Contains(t, found[0].Text.En, "group a also subscribes to t0")
 }
 
 // TestOnlyInTheirVersions: a setting that a version lacks is an error that says when it came or went.
@@ -152,7 +153,7 @@ func TestOnlyInTheirVersions(t *testing.T) {
 		_, problems := models.Resolve(Table(), sys)
 		require.Len(t, problems, 1, "%s in %s", c.name, c.version)
 		require.False(t, problems[0].Warn)
-		require.Contains(t, problems[0].Text, c.want)
+		require.Contains(t, problems[0].Text.En, c.want)
 	}
 	for _, v := range []string{"4.3", "4.9", "5.3"} {
 		_, problems := models.Resolve(Table(), &models.System{Name: "r", Model: "rocketmq", Version: v})

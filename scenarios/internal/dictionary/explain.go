@@ -109,13 +109,13 @@ func explainTable(t *models.Table, word, lang string) []string {
 	} {
 		for _, w := range part.words {
 			if w.Name == word && w.Doc != "" {
-				out = append(out, fmt.Sprintf("%s: %s, %s\n%s", word, t.Model, part.kind.In(lang), result.Text{En: w.Doc, Zh: w.DocZH}.In(lang)))
+				out = append(out, fmt.Sprintf("%s: %s, %s\n%s", word, t.Model, part.kind.In(lang), w.Doc.In(lang)))
 			}
 		}
 	}
 	if q := t.FindQuirk(word); q != nil {
 		out = append(out, i18n.Sprintf(lang, "%s: %s, version-specific behaviour\n%s\nversions: %s\nsource: %s",
-			word, t.Model, result.Text{En: q.Doc, Zh: q.DocZH}, QuirkVersions(q, lang), q.Source))
+			word, t.Model, q.Doc.Text(), QuirkVersions(q, lang), q.Source))
 	}
 	return out
 }
@@ -124,7 +124,7 @@ func explainTable(t *models.Table, word, lang string) []string {
 // in another way.
 func explainOther(t *models.Table, word, lang string) []string {
 	if instead := t.Instead[word]; instead != "" {
-		return []string{fmt.Sprintf("%s: %s, %s\n%s", word, t.Model, i18n.Sprintf(lang, "not a setting in mqsim"), i18n.Msg(instead).In(lang))}
+		return []string{fmt.Sprintf("%s: %s, %s\n%s", word, t.Model, i18n.Sprintf(lang, "not a setting in mqsim"), instead.In(lang))}
 	}
 	if strings.ContainsFunc(word, func(r rune) bool { return r > unicode.MaxASCII || unicode.IsSpace(r) }) {
 		return nil // a sentence that begins like the names of log.*
@@ -152,7 +152,7 @@ func explainSetting(t *models.Table, s *models.Setting, lang string) string {
 		form += " " + strings.Join(s.Enum, ", ")
 	}
 	out := fmt.Sprintf("%s: %s, %s, %s", s.Name, t.Model, s.Section, form)
-	if doc := (result.Text{En: s.Doc, Zh: s.DocZH}).In(lang); doc != "" {
+	if doc := s.Doc.In(lang); doc != "" {
 		out += "\n" + doc
 	}
 	var defaults []string
@@ -201,7 +201,7 @@ func Gone(s *models.Setting) result.Text {
 func explainVersions(t *models.Table, lang string) string {
 	var rows [][]string
 	for _, v := range t.Versions {
-		doc := v.Doc
+		doc := string(v.Doc)
 		if v.Name == t.Default {
 			doc = i18n.Sprintf(lang, "%s (default)", doc)
 		}

@@ -51,14 +51,14 @@ func (l *Language) Reference() string {
 	var roles [][]string
 	for _, t := range l.Tables {
 		for _, e := range t.Events {
-			rows = append(rows, []string{t.Model, code(e.Name), e.Doc})
+			rows = append(rows, []string{t.Model, code(e.Name), string(e.Doc)})
 		}
 		for _, r := range t.Roles {
 			name := r.Name
 			if r.Arg != "" {
 				name += "(" + r.Arg + ")"
 			}
-			roles = append(roles, []string{t.Model, code(name), r.Doc})
+			roles = append(roles, []string{t.Model, code(name), string(r.Doc)})
 		}
 	}
 	grid(&b, "## Events", []string{"model", "event", "meaning"}, rows)
@@ -76,13 +76,13 @@ func (l *Language) Reference() string {
 		grid(&b, "## Settings of "+t.Model, []string{"section", "setting", "default, by version", "meaning"}, settingRows(t))
 		rows = nil
 		for _, v := range t.Versions {
-			rows = append(rows, []string{code(v.Name), v.Last, v.Doc})
+			rows = append(rows, []string{code(v.Name), v.Last, string(v.Doc)})
 		}
 		grid(&b, "## Versions and quirks of "+t.Model, []string{"version", "modelled release", "changes"}, rows)
 		rows = nil
 		for i := range t.Quirks {
 			q := &t.Quirks[i]
-			rows = append(rows, []string{code(q.Name), dictionary.QuirkVersions(q, "en"), q.Doc, q.Source})
+			rows = append(rows, []string{code(q.Name), dictionary.QuirkVersions(q, "en"), string(q.Doc), q.Source})
 		}
 		grid(&b, "", []string{"quirk", "versions", "behaviour", "source"}, rows)
 	}
@@ -108,7 +108,7 @@ func settingRows(t *models.Table) (rows [][]string) {
 			for i := 0; i+1 < len(s.DefaultWith); i += 2 {
 				defaults = append(defaults, code(s.DefaultWith[i+1])+" with "+s.DefaultWith[i])
 			}
-			doc := s.Doc
+			doc := string(s.Doc)
 			for _, note := range [][2]string{{"since ", s.Since}, {dictionary.Gone(s).En, s.Until}, {"only with ", s.OnlyWith}} {
 				if note[1] != "" {
 					doc += " (" + note[0] + note[1] + ")"

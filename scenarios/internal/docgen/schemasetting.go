@@ -32,7 +32,7 @@ func settingSchema(model string, s *models.Setting) js {
 	default:
 		out = quotable("integer", "number", "boolean", "array")
 	}
-	doc := model + ": " + strings.TrimSuffix(s.Doc, ".") + "."
+	doc := model + ": " + strings.TrimSuffix(string(s.Doc), ".") + "."
 	if len(s.Defaults) > 0 {
 		last := s.Defaults[len(s.Defaults)-1]
 		if last.Value != "" {

@@ -135,6 +135,6 @@ func TestAFailedPublishHasItsOwnCause(t *testing.T) {
 	for seq, want := range []string{model.NoExchange, model.ChannelError} {
 		reason := s.g.account.Session().Message(sim.NewMsgID(0, uint32(seq))).Answer.Reason
 		require.Equal(t, want, reason)
-		require.Contains(t, s.g.c.WhyGivenUp(reason).EN, "closed the channel")
+		require.Contains(t, s.g.c.WhyGivenUp(reason).Text.En, "closed the channel")
 	}
 }

@@ -120,7 +120,7 @@ func Find(dir string, opt importer.Options) (Found, error) {
 	}
 	for _, o := range s.leftOut.Unread {
 		text := i18n.Textf("not read: %s", o.Why)
-		found.Inventory.Warnings = append(found.Inventory.Warnings, scenarios.Problem{File: o.At.File, Line: 1, Col: 1, Text: text.En, TextZH: text.Zh})
+		found.Inventory.Warnings = append(found.Inventory.Warnings, scenarios.Problem{File: o.At.File, Line: 1, Col: 1, Text: text})
 	}
 	return found, nil
 }

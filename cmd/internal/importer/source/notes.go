@@ -37,7 +37,7 @@ func (n *Notes) Hint(at Place, key, nearest string, format i18n.Msg, args ...any
 
 func note(at Place, key, hint string, text i18n.Text) scenarios.Problem {
 	return scenarios.Problem{File: at.File, Line: max(at.Line, 1), Col: max(at.Col, 1), Path: Short(key),
-		Text: Starred(text.En), TextZH: Starred(text.Zh), Hint: hint}
+		Text: i18n.Text{En: Starred(text.En), Zh: Starred(text.Zh)}, Hint: hint}
 }
 
 // Short keeps what is no name out of messages, and a long name on one line.

@@ -20,7 +20,7 @@ func InOrder(ps scenarios.Problems, files []string) scenarios.Problems {
 		}
 	}
 	slices.SortStableFunc(ps, func(a, b scenarios.Problem) int {
-		return cmp.Or(cmp.Compare(rank[a.File], rank[b.File]), strings.Compare(a.File, b.File), a.Line-b.Line, a.Col-b.Col, strings.Compare(a.Text, b.Text))
+		return cmp.Or(cmp.Compare(rank[a.File], rank[b.File]), strings.Compare(a.File, b.File), a.Line-b.Line, a.Col-b.Col, strings.Compare(a.Text.En, b.Text.En))
 	})
 	// What stands in the files of several machines alike is told once.
 	type told struct{ path, text, hint string }
@@ -32,7 +32,7 @@ func InOrder(ps scenarios.Problems, files []string) scenarios.Problems {
 	first, again, lines := map[told]int{}, map[told][]i18n.Text{}, map[toldAt]bool{}
 	out, seen := ps[:0], map[string]bool{}
 	for _, p := range ps {
-		k := told{p.Path, p.Text, p.Hint}
+		k := told{p.Path, p.Text.En, p.Hint}
 		if seen[p.Error()] {
 			continue
 		}
@@ -57,8 +57,7 @@ func InOrder(ps scenarios.Problems, files []string) scenarios.Problems {
 			places = append(places[:maxRepeated], i18n.Textf("%d more", more))
 		}
 		p := &out[first[k]]
-		text := i18n.Textf("%s; the same in %s", p.Message(), i18n.Join(places, ", "))
-		p.Text, p.TextZH = text.En, text.Zh
+		p.Text = i18n.Textf("%s; the same in %s", p.Text, i18n.Join(places, ", "))
 	}
 	return out
 }
@@ -76,11 +75,11 @@ func Folded(ps scenarios.Problems) (out scenarios.Problems) {
 	}
 	for i, p := range ps {
 		if folds(p) {
-			groups[told{p.File, p.Text}] = append(groups[told{p.File, p.Text}], i)
+			groups[told{p.File, p.Text.En}] = append(groups[told{p.File, p.Text.En}], i)
 		}
 	}
 	for i, p := range ps {
-		if group := groups[told{p.File, p.Text}]; len(group) > 2 && folds(p) {
+		if group := groups[told{p.File, p.Text.En}]; len(group) > 2 && folds(p) {
 			if group[0] != i {
 				continue
 			}
@@ -91,8 +90,7 @@ func Folded(ps scenarios.Problems) (out scenarios.Problems) {
 			if len(group) > maxFolded {
 				others = append(others, i18n.Textf("%d more", len(group)-maxFolded))
 			}
-			text := i18n.Textf("%s; the same for %s", p.Message(), i18n.Join(others, ", "))
-			p.Text, p.TextZH = text.En, text.Zh
+			p.Text = i18n.Textf("%s; the same for %s", p.Text, i18n.Join(others, ", "))
 		}
 		out = append(out, p)
 	}

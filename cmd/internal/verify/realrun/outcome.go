@@ -98,7 +98,7 @@ var internalMetrics = regexp.MustCompile(`^(lost\.[a-z].*|violations|stranded|ca
 func (r *run) check() {
 	sc, sys := r.scenario, r.spec.System
 	in := &checker.Input{History: r.driver.History(), Warmup: sc.Warmup, Duration: sc.Duration, Ended: r.ended - r.origin,
-		OutageThreshold: sc.OutageThreshold, SLO: sc.SLO, Own: sys.Table.Metrics, InvalidTexts: r.out.Doubts, Unreachable: r.unreachable,
+		OutageThreshold: sc.OutageThreshold, SLO: sc.SLO, Own: sys.Table.Metrics, Invalid: r.out.Doubts, Unreachable: r.unreachable,
 		Unscanned: true}
 	res := &result.Result{Scenario: sc.Name, System: sys.Name, Model: sys.Model, Seed: sc.Seed, Digest: sc.Digest(sys.Name), TraceHash: report.RealRun,
 		Machines: len(sys.Hosts),
@@ -120,15 +120,13 @@ func (r *run) check() {
 	for _, metrics := range append(slices.Collect(maps.Values(res.Phases)), res.Metrics) {
 		maps.DeleteFunc(metrics, func(name string, _ result.Number) bool { return internalMetrics.MatchString(name) })
 	}
-	r.out.Result, r.out.Metrics, r.out.Faults, r.out.Doubts = res, res.Metrics, res.Faults, nil
-	for i, why := range res.Invalid {
-		r.out.Doubts = append(r.out.Doubts, i18n.Text{En: why, Zh: res.InvalidZH[i]})
-	}
+	r.out.Result, r.out.Metrics = res, res.Metrics
+	r.out.Faults, r.out.Doubts = res.Faults, res.InvalidTexts()
 }
 
 func (r *run) window(w *faults.Window) checker.FaultWindow {
 	v := checker.FaultWindow{Name: w.Name, Action: w.Action, Hosts: w.Hosts, From: w.From - r.origin, To: workload.Never, Touched: w.Touched,
-		TookHold: w.TookHold, Healed: w.Healed, Absorbed: w.Absorbed, Permanent: w.Permanent, Note: w.Text, NoteZH: w.TextZH}
+		TookHold: w.TookHold, Healed: w.Healed, Absorbed: w.Absorbed, Permanent: w.Permanent, Note: w.Text}
 	if w.Operation {
 		v.Kind = checker.Operation
 	}
@@ -140,8 +138,8 @@ func (r *run) window(w *faults.Window) checker.FaultWindow {
 
 func (r *run) operation(w *faults.Window) Operation {
 	op := Operation{Name: w.Name, Took: result.Never, Operation: result.Operation{
-		Do: w.Action, Hosts: append([]string{}, w.Hosts...), At: result.Seconds(w.From - r.origin), OK: w.OK, Answer: w.Text, AnswerZH: w.TextZH,
-	}}
+		Do: w.Action, Hosts: append([]string{}, w.Hosts...), At: result.Seconds(w.From - r.origin), OK: w.OK,
+	}.WithAnswer(w.Text)}
 	if w.Answered {
 		op.Took = result.Seconds(w.To - w.From)
 	}

@@ -320,7 +320,7 @@ func (r *Reader) ansibleYAML(text string, at source.Place) []*source.Tree {
 	var own source.Notes
 	docs := own.ReadYAML(text, at)
 	for _, p := range own.Problems {
-		r.Log.Unread("", source.Place{File: p.File, Line: p.Line, Col: p.Col}, "", "%s", p.Message())
+		r.Log.Unread("", source.Place{File: p.File, Line: p.Line, Col: p.Col}, "", "%s", p.Text)
 	}
 	return docs
 }
