@@ -78,55 +78,48 @@ func (e Expectation) vacuous(always, never bool) error {
 	return nil
 }
 
-// Lookup finds the value of a metric in the phases of a check. The text says why there is none; it
-// is "" for a metric that the model does not have.
-type Lookup func(r Ref, during, after string) (v result.Number, ok bool, why string)
+// lookupFunc finds the value of a metric in the phases of a check. The text says why there is none; it
+// is empty for a metric that the model does not have.
+type lookupFunc func(r Ref, during, after string) (v result.Number, ok bool, why i18n.Text)
 
-// Outcome is the answer to one check.
-type Outcome struct {
-	Pass    bool
-	Skipped bool      // stands under `all:` and the model has no such metric
-	Actual  i18n.Text // what was seen; only a sentence has a translation
+// checkResult is the answer to one check.
+type checkResult struct {
+	pass    bool
+	skipped bool      // stands under `all:` and the model has no such metric
+	actual  i18n.Text // what was seen; only a sentence has a translation
 }
 
-// Eval answers the check.
-func (e Expectation) Eval(lookup Lookup) Outcome {
-	return e.eval(func(r Ref, during, after string) (result.Number, bool, i18n.Text) {
-		v, ok, why := lookup(r, during, after)
-		return v, ok, i18n.Raw(why)
-	})
-}
-
-func (e Expectation) eval(lookup func(r Ref, during, after string) (result.Number, bool, i18n.Text)) Outcome {
+// eval answers the check.
+func (e Expectation) eval(lookup lookupFunc) checkResult {
 	left, ok, why := lookup(e.Left, e.During, e.After)
 	if !ok {
 		return e.absent(e.Left, why)
 	}
 	unit := e.Left.Metric.Unit
-	out := Outcome{Actual: i18n.Raw(showValue(left, unit))}
+	out := checkResult{actual: i18n.Raw(showValue(left, unit))}
 	low := e.Low
 	if e.Right != nil {
 		right, ok, why := lookup(*e.Right, e.During, e.After)
 		if !ok {
 			return e.absent(*e.Right, why)
 		}
-		out.Actual.En += ", " + e.Right.String() + " " + showValue(right, unit)
+		out.actual.En += ", " + e.Right.String() + " " + showValue(right, unit)
 		if low = right; right != result.Never {
 			low = product(e.Factor, right)
 		}
 	}
-	out.Pass = e.compare(left, low)
+	out.pass = e.compare(left, low)
 	return out
 }
 
-func (e Expectation) absent(r Ref, why i18n.Text) Outcome {
+func (e Expectation) absent(r Ref, why i18n.Text) checkResult {
 	if why.IsZero() {
 		if e.All {
-			return Outcome{Pass: true, Skipped: true}
+			return checkResult{pass: true, skipped: true}
 		}
 		why = i18n.Textf("this system has no metric %s", r.Name())
 	}
-	return Outcome{Actual: why}
+	return checkResult{actual: why}
 }
 
 // compare treats null as endless where it is a span of time (an outage that did not end is longer

@@ -291,9 +291,9 @@ func (p parser) ref(text string, otherSystem bool) (Ref, error) {
 	}
 	m := r.Metric
 	switch {
-	case m.Scopes == 0:
+	case m.scopes == 0:
 		return r, i18n.Errorf("%s is only available for the whole run, so it cannot be used with `of`", m.Name)
-	case r.Scope.Kind == "fault" && m.Scopes&ScopeFault == 0, r.Scope.Kind != "fault" && m.Scopes == ScopeFault:
+	case r.Scope.Kind == "fault" && m.scopes&scopeFault == 0, r.Scope.Kind != "fault" && m.scopes == scopeFault:
 		return r, i18n.Errorf("%s cannot be scoped to %s; the only valid scope is fault(NAME)", m.Name, r.Scope)
 	}
 	return r, nil
@@ -324,11 +324,11 @@ func (p parser) name(name string, otherSystem bool) (Ref, error) {
 			base = name[i+1:]
 		}
 	}
-	return Ref{}, i18n.Errorf("unknown metric %s%s", base, didYouMean(base, append(MetricNames(), p.known...)))
+	return Ref{}, i18n.Errorf("unknown metric %s%s", base, didYouMean(base, append(metricNames(), p.known...)))
 }
 
 func (p parser) lookup(name string) (MetricInfo, bool) {
-	if m, ok := LookupMetric(name); ok {
+	if m, ok := lookupMetric(name); ok {
 		return m, true
 	}
 	for _, k := range p.known {
@@ -342,13 +342,13 @@ func (p parser) lookup(name string) (MetricInfo, bool) {
 func withPart(m MetricInfo, part string, dotted bool) (Ref, error) {
 	r := Ref{Metric: m, Part: part}
 	switch {
-	case m.Parts == Statuses && !dotted:
+	case m.parts == statusParts && !dotted:
 		return r, i18n.Errorf("%s needs a status: %s.FLUSH_DISK_TIMEOUT", m.Name, m.Name)
 	case !dotted:
-	case m.Parts == NoParts:
+	case m.parts == noParts:
 		return r, i18n.Errorf("%s has no sub-metrics, so it cannot be followed by a dot", m.Name)
 	case isStatus(part):
-	case m.Parts == Statuses:
+	case m.parts == statusParts:
 		return r, i18n.Errorf("%s.%s: write the status as it appears in the manual, such as FLUSH_DISK_TIMEOUT", m.Name, part)
 	default:
 		for _, c := range causeNames {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -51,9 +52,9 @@ func parseLines(t *testing.T, input string, model bool) string {
 
 func evalLines(t *testing.T, input string, all bool) string {
 	values := map[string]result.Number{}
-	lookup := func(r Ref, during, after string) (result.Number, bool, string) {
+	lookup := func(r Ref, during, after string) (result.Number, bool, i18n.Text) {
 		v, ok := values[r.String()]
-		return v, ok, ""
+		return v, ok, i18n.Text{}
 	}
 	var b strings.Builder
 	for _, line := range strings.Split(input, "\n") {
@@ -70,12 +71,12 @@ func evalLines(t *testing.T, input string, all bool) string {
 			t.Fatal(err)
 		}
 		e.All = all
-		out := e.Eval(lookup)
-		word := map[bool]string{true: "pass", false: "FAIL"}[out.Pass]
-		if out.Skipped {
+		out := e.eval(lookup)
+		word := map[bool]string{true: "pass", false: "FAIL"}[out.pass]
+		if out.skipped {
 			word = "skip"
 		}
-		fmt.Fprintf(&b, "%s %s: %s\n", word, line, out.Actual.En)
+		fmt.Fprintf(&b, "%s %s: %s\n", word, line, out.actual.En)
 	}
 	return b.String()
 }
@@ -103,19 +104,19 @@ func TestWithin(t *testing.T) {
 // TestCatalogue: the judge's list and the result's table name the same metrics with the same units.
 func TestCatalogue(t *testing.T) {
 	table := result.Table()
-	names := MetricNames()
+	names := metricNames()
 	if len(names) != len(table) {
 		t.Errorf("%d metrics here, %d in the table", len(names), len(table))
 	}
-	for i, m := range Metrics() {
+	for i, m := range catalogue {
 		row, ok := result.LookupMetric(m.Name)
 		switch {
 		case !ok:
 			t.Errorf("%s is not in the table", m.Name)
 		case row.Unit != m.Unit:
 			t.Errorf("%s is in %q here, in %q there", m.Name, m.Unit, row.Unit)
-		case (row.Parts != "") != (m.Parts != NoParts):
-			t.Errorf("%s: parts %q there, %v here", m.Name, row.Parts, m.Parts)
+		case (row.Parts != "") != (m.parts != noParts):
+			t.Errorf("%s: parts %q there, %v here", m.Name, row.Parts, m.parts)
 		case i < len(table) && table[i].Name != m.Name:
 			t.Errorf("%s is number %d here, %s is there", m.Name, i, table[i].Name)
 		}
@@ -128,8 +129,8 @@ func TestMeasuredMetrics(t *testing.T) {
 	j := Judge(&s.in)
 	var r result.Result
 	j.Fill(&r)
-	for _, m := range Metrics() {
-		if m.Parts == Statuses || m.Model && !m.Phased {
+	for _, m := range catalogue {
+		if m.parts == statusParts || m.Model && !m.Phased {
 			continue
 		}
 		if _, ok := r.Metrics[m.Name]; !ok {
@@ -141,7 +142,7 @@ func TestMeasuredMetrics(t *testing.T) {
 	}
 	for name := range r.Metrics {
 		base, _, _ := strings.Cut(name, ".")
-		if _, ok := LookupMetric(base); !ok {
+		if _, ok := lookupMetric(base); !ok {
 			t.Errorf("%s is not in the catalogue", name)
 		}
 	}
@@ -168,7 +169,7 @@ func FuzzParseExpectation(f *testing.F) {
 			t.Errorf("%q: its form %q is read as %q, %v", text, e, again, err)
 		}
 		for _, v := range []result.Number{0, 1, hundred, result.Never} {
-			e.Eval(func(Ref, string, string) (result.Number, bool, string) { return v, true, "" })
+			e.eval(func(Ref, string, string) (result.Number, bool, i18n.Text) { return v, true, i18n.Text{} })
 		}
 	})
 }

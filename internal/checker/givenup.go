@@ -11,9 +11,6 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
-// Unanswered is the status of a message whose producer still waited when the run ended, or had died.
-const Unanswered = ledger.Unanswered
-
 // nowhere says that a message which was not acknowledged is not there in the end: nobody received it, and no fresh reader
 // would.
 func (f *facts) nowhere(id sim.MsgID, s *workload.Send) bool {
@@ -30,7 +27,7 @@ func (f *facts) givenUp() []result.GivenUp {
 	for i, reason := range f.h.Reasons {
 		groups[i].Status = reason
 	}
-	groups[len(f.h.Reasons)].Status = Unanswered
+	groups[len(f.h.Reasons)].Status = ledger.Unanswered
 	for p := range f.h.Producers {
 		sends := f.h.Sends(p)
 		for seq := range sends {

@@ -123,13 +123,8 @@ func (j *Judgement) Incidents() []result.Incident { return j.f.ledger.Incidents(
 // InvalidReasons say why the run proves nothing; empty if it does not.
 func (j *Judgement) InvalidReasons() []i18n.Text { return j.invalid }
 
-// Value is the value of a metric, narrowed by scope and phase. Without one, the text says why; it is
-// "" if the model has no such metric.
-func (j *Judgement) Value(r Ref, during, after string) (result.Number, bool, string) {
-	v, ok, why := j.value(r, during, after)
-	return v, ok, why.En
-}
-
+// value is the value of a metric, narrowed by scope and phase. Without one, the text says why; it is
+// empty if the model has no such metric.
 func (j *Judgement) value(r Ref, during, after string) (result.Number, bool, i18n.Text) {
 	if r.Scope.Kind == "fault" {
 		if r.Metric.Name == "failover" {
@@ -183,7 +178,7 @@ func (j *Judgement) measured(r Ref, during, after string) (result.Metrics, i18n.
 	if !why.IsZero() {
 		return nil, why
 	}
-	if sel.oneGroup() && r.Metric.Scopes&ScopeDeliveries == 0 {
+	if sel.oneGroup() && r.Metric.scopes&scopeDeliveries == 0 {
 		return nil, i18n.Textf("%s is not measured for consumers", r.Metric.Name)
 	}
 	return j.f.count(j.found, sel).measure(when), i18n.Text{}
@@ -289,16 +284,16 @@ func (j *Judgement) Check(r *result.Result, list []Expectation, others func(syst
 			continue
 		}
 		out := e.eval(lookup)
-		if out.Skipped {
+		if out.skipped {
 			continue
 		}
 		if e.Left.Metric.Name == impact.Metric && e.Right == nil {
 			out.nameObjections(r)
 		}
 		r.Expectations = append(r.Expectations, result.Expectation{
-			Check: e.Check, Pass: out.Pass, Line: e.Line,
+			Check: e.Check, Pass: out.pass, Line: e.Line,
 			During: e.During, After: e.After, Because: e.Because, Implied: e.Implied,
-		}.WithActual(out.Actual))
+		}.WithActual(out.actual))
 	}
 	r.Verdict = j.verdict(r.Expectations)
 }
@@ -306,14 +301,14 @@ func (j *Judgement) Check(r *result.Result, list []Expectation, others func(syst
 const semicolon i18n.Msg = "%s; %s"
 
 // nameObjections adds to the number of a run's objections what they are, since the number alone helps no reader.
-func (o *Outcome) nameObjections(r *result.Result) {
+func (o *checkResult) nameObjections(r *result.Result) {
 	var list i18n.Text
 	for _, objection := range impact.Objections(r) {
 		list = i18n.Chain(semicolon, list, objection.Text)
 	}
 
 	if !list.IsZero() {
-		o.Actual = i18n.Textf("%s (%s)", o.Actual.En, list)
+		o.actual = i18n.Textf("%s (%s)", o.actual.En, list)
 	}
 }
 
@@ -324,7 +319,7 @@ var noViolations = Expectation{
 
 // NoProblems returns the check that stands in for those which a user has not written.
 func NoProblems() Expectation {
-	metric, _ := LookupMetric(impact.Metric)
+	metric, _ := lookupMetric(impact.Metric)
 	return Expectation{Check: impact.Metric + " == 0", Op: Equal, Factor: one, Left: Ref{Metric: metric}, Implied: true}
 }
 

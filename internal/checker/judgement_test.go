@@ -40,7 +40,7 @@ func TestPartThatDidNotOccurIsZeroUnlessItIsAStatusOfAnotherBroker(t *testing.T)
 	j := Judge(&tell(t, healthyRun).in)
 	require.True(t, j.counted(Ref{Part: "retention"}))
 	require.False(t, j.counted(Ref{Part: "SLAVE_NOT_AVAILABLE"}))
-	_, ok, why := j.Value(Ref{Metric: MetricInfo{Name: "lost"}}, "no-such-fault", "")
+	_, ok, why := j.value(Ref{Metric: MetricInfo{Name: "lost"}}, "no-such-fault", "")
 	require.False(t, ok)
 	require.NotEmpty(t, why)
 }
@@ -49,8 +49,8 @@ func TestReadDowntimeIsNotMeasuredForConsumersOfDeadLetters(t *testing.T) {
 	j := Judge(&tell(t, healthyRun).in)
 	why := func(name string) string {
 		delete(j.metrics, name)
-		_, _, why := j.Value(Ref{Metric: MetricInfo{Name: name}}, "", "")
-		return why
+		_, _, why := j.value(Ref{Metric: MetricInfo{Name: name}}, "", "")
+		return why.En
 	}
 	require.Contains(t, why("read_downtime"), "dead letters")
 	require.Empty(t, why("read_outage"))

@@ -20,34 +20,34 @@ type MetricInfo struct {
 	Null bool
 	// Phased says that the metric exists for phases and named faults, not only for the whole run.
 	Phased bool
-	// Scopes are the kinds of scope that `of` may name.
-	Scopes ScopeSet
-	// Parts says what may follow after a dot.
-	Parts PartKind
+	// scopes are the kinds of scope that `of` may name.
+	scopes scopeSet
+	// parts says what may follow after a dot.
+	parts partKind
 	// Model says that the models count it, each only what it has.
 	Model bool
 	// OwnUnit says that the unit is not known before a value is: a model's own metric.
 	OwnUnit bool
 }
 
-// ScopeSet is a set of kinds of scope.
-type ScopeSet uint8
+// scopeSet is a set of kinds of scope.
+type scopeSet uint8
 
 // Kinds of scope. A bare name is a client, a stream or a partition.
 const (
-	ScopeSends      ScopeSet = 1 << iota // producer-1, t0, t0-2, group(a) of brokers
-	ScopeDeliveries                      // as ScopeSends, and consumer-0, group(g) of consumers
-	ScopeFault                           // fault(crash)
+	scopeSends      scopeSet = 1 << iota // producer-1, t0, t0-2, group(a) of brokers
+	scopeDeliveries                      // as scopeSends, and consumer-0, group(g) of consumers
+	scopeFault                           // fault(crash)
 )
 
-// PartKind is what may stand after METRIC and a dot.
-type PartKind uint8
+// partKind is what may stand after METRIC and a dot.
+type partKind uint8
 
 // Kinds of parts.
 const (
-	NoParts PartKind = iota
-	CausesAndStatuses
-	Statuses
+	noParts partKind = iota
+	causeAndStatusParts
+	statusParts
 )
 
 // Unexplained is the judge's own word for the cause of a loss that has no biography.
@@ -63,27 +63,27 @@ func PromiseWords() []string {
 }
 
 const (
-	send    = ScopeSends
-	deliver = ScopeDeliveries
+	send    = scopeSends
+	deliver = scopeDeliveries
 	hundred = result.Number(100_000_000)
 )
 
-func count(name string, s ScopeSet) MetricInfo {
-	return MetricInfo{Name: name, Top: result.Never, Phased: true, Scopes: s | ScopeFault}
+func count(name string, s scopeSet) MetricInfo {
+	return MetricInfo{Name: name, Top: result.Never, Phased: true, scopes: s | scopeFault}
 }
 
-func span(name string, s ScopeSet) MetricInfo {
-	return MetricInfo{Name: name, Unit: "s", Top: result.Never, Phased: true, Scopes: s | ScopeFault}
+func span(name string, s scopeSet) MetricInfo {
+	return MetricInfo{Name: name, Unit: "s", Top: result.Never, Phased: true, scopes: s | scopeFault}
 }
 
-func took(name string, s ScopeSet) MetricInfo {
+func took(name string, s scopeSet) MetricInfo {
 	m := span(name, s)
 	m.Null = true
 	return m
 }
 
-func percent(name string, s ScopeSet) MetricInfo {
-	return MetricInfo{Name: name, Unit: "%", Top: hundred, Null: true, Phased: true, Scopes: s | ScopeFault}
+func percent(name string, s scopeSet) MetricInfo {
+	return MetricInfo{Name: name, Unit: "%", Top: hundred, Null: true, Phased: true, scopes: s | scopeFault}
 }
 
 func whole(name string, unit result.Unit) MetricInfo {
@@ -107,7 +107,7 @@ var catalogue = []MetricInfo{
 	count("given_up", send),
 	count("delivered", deliver), count("late", deliver), count("duplicates", deliver),
 	count("redelivered", deliver), count("reordered", deliver),
-	count("lost", send).with(func(m *MetricInfo) { m.Parts = CausesAndStatuses }),
+	count("lost", send).with(func(m *MetricInfo) { m.parts = causeAndStatusParts }),
 	count("stranded", send), count("skipped", send),
 	count("phantom", deliver), count("corrupted", deliver), whole("violations", ""), whole(impact.Metric, ""),
 	whole("failed_sends", ""), whole("weak_acks", ""), whole("late_acks", ""), whole("late_deliveries", ""),
@@ -124,7 +124,7 @@ var catalogue = []MetricInfo{
 	percent("write_availability", send), percent("read_availability", deliver),
 	percent("write_availability_partial", send), percent("read_availability_partial", deliver),
 	percent("write_served", send), percent("read_served", deliver),
-	{Name: "failover", Unit: "s", Top: result.Never, Null: true, Scopes: ScopeFault},
+	{Name: "failover", Unit: "s", Top: result.Never, Null: true, scopes: scopeFault},
 	whole("rpo", "s").with(func(m *MetricInfo) { m.Null = true }), whole("loss_window", "s"),
 	whole("catch_up", "s").with(func(m *MetricInfo) { m.Null = true }),
 	count("offered_rate", send).with(func(m *MetricInfo) { m.Unit, m.Null = "/s", true }),
@@ -144,11 +144,11 @@ var catalogue = []MetricInfo{
 	whole("busy_disk", "%").with(func(m *MetricInfo) { m.Top = hundred }),
 	perModel("elections", ""), perModel("isr_min", ""), perModel("isr_shrinks", ""), perModel("truncated", ""),
 	perModel("promoted_unsynced", ""), perModel("split_brain", "s"),
-	count("send_status", send).with(func(m *MetricInfo) { m.Parts, m.Model = Statuses, true }),
+	count("send_status", send).with(func(m *MetricInfo) { m.parts, m.Model = statusParts, true }),
 }
 
-// MetricNames are the names of all metrics of the language, in its order.
-func MetricNames() []string {
+// metricNames are the names of all metrics of the language, in its order.
+func metricNames() []string {
 	names := make([]string, len(catalogue))
 	for i, m := range catalogue {
 		names[i] = m.Name
@@ -156,11 +156,8 @@ func MetricNames() []string {
 	return names
 }
 
-// Metrics are all metrics of the language, in its order.
-func Metrics() []MetricInfo { return append([]MetricInfo(nil), catalogue...) }
-
-// LookupMetric finds a metric by its name without a part.
-func LookupMetric(name string) (MetricInfo, bool) {
+// lookupMetric finds a metric by its name without a part.
+func lookupMetric(name string) (MetricInfo, bool) {
 	for _, m := range catalogue {
 		if m.Name == name {
 			return m, true

@@ -196,8 +196,8 @@ func (h *History) BeginSend(id sim.MsgID, now, due sim.Time, stream int, partiti
 	}
 }
 
-// Withdraw takes back the message that began last: the library refused it at once.
-func (h *History) Withdraw(id sim.MsgID) {
+// withdraw takes back the message that began last: the library refused it at once.
+func (h *History) withdraw(id sim.MsgID) {
 	p, seq := id.Producer(), id.Seq()
 	if int(seq)+1 != len(h.sends[p]) || h.Send(id).Outcome() != models.Pending {
 		panic(fmt.Sprintf("workload: %v is withdrawn, but was answered or is not the last one", id))

@@ -366,7 +366,7 @@ func (p *producer) send(due sim.Time) bool {
 	p.current = noMessage
 	if !taken {
 		p.inFlight--
-		h.Withdraw(m.ID)
+		h.withdraw(m.ID)
 		return false
 	}
 	p.turn++
