@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 
+	"github.com/mqsim/mqsim/internal/base/htmlframe"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -20,9 +20,7 @@ var (
 	//go:embed html/script.js
 	pageScript string
 
-	pageTemplate = sync.OnceValue(func() *template.Template {
-		return template.Must(template.New("page").Funcs(template.FuncMap{"released": released}).Option("missingkey=error").Parse(pageText))
-	})
+	pageTemplate = htmlframe.New(pageText, template.FuncMap{"released": released})
 )
 
 var htmlFormat = format{

@@ -8,13 +8,14 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/auditrecord"
+	"github.com/mqsim/mqsim/internal/base/htmlframe"
 )
 
 //go:embed page.tmpl
 var pageTemplate string
 
 // page is one file without scripts or anything to load.
-var page = template.Must(template.New("audit").Funcs(template.FuncMap{"cell": splitCell}).Parse(pageTemplate))
+var page = htmlframe.New(pageTemplate, template.FuncMap{"cell": splitCell})
 
 // clusterPage is the part of the page for one cluster.
 type clusterPage struct {
@@ -50,7 +51,7 @@ func (r *Report) html(w io.Writer, t translator) error {
 		}
 		clusters = append(clusters, p)
 	}
-	return page.Execute(w, map[string]any{"Lang": string(t), "Version": r.Version, "Errors": r.errorSections(t), "Clusters": clusters})
+	return page().Execute(w, map[string]any{"Lang": string(t), "Version": r.Version, "Errors": r.errorSections(t), "Clusters": clusters})
 }
 
 // drawZones arranges the hosts by zone and machine.

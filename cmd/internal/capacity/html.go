@@ -2,17 +2,19 @@ package capacity
 
 import (
 	_ "embed"
-	"html/template"
 	"io"
 	"slices"
 
 	"github.com/mqsim/mqsim/internal/base/chart"
+	"github.com/mqsim/mqsim/internal/base/htmlframe"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/result"
 )
 
 //go:embed page.tmpl
 var pageTemplate string
+
+var page = htmlframe.New(pageTemplate, nil)
 
 // systemPage is the part of the page for one system.
 type systemPage struct {
@@ -43,10 +45,6 @@ var (
 )
 
 func (r *Report) html(w io.Writer, lang string) error {
-	page, err := template.New("capacity").Parse(pageTemplate)
-	if err != nil {
-		return err
-	}
 	v := r.view(lang)
 	var systems []systemPage
 	for i, sys := range r.Systems {
@@ -62,7 +60,7 @@ func (r *Report) html(w io.Writer, lang string) error {
 		}
 		systems = append(systems, p)
 	}
-	return page.Execute(w, map[string]any{"Lang": lang, "Version": r.Version, "View": v, "Curves": r.curves(lang), "Systems": systems, "Kinds": gridTitles})
+	return page().Execute(w, map[string]any{"Lang": lang, "Version": r.Version, "View": v, "Curves": r.curves(lang), "Systems": systems, "Kinds": gridTitles})
 }
 
 func (sys System) latencyChart(lang string, title i18n.Msg, latency func(Point) result.Number) chart.Chart {

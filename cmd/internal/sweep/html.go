@@ -1,9 +1,10 @@
 package sweep
 
 import (
-	"html/template"
+	_ "embed"
 	"io"
 
+	"github.com/mqsim/mqsim/internal/base/htmlframe"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/result"
 )
@@ -23,6 +24,7 @@ type chart struct {
 
 type htmlPage struct {
 	*Summary
+	Lang                 string
 	Overview, Objections map[string][][]string
 	Names                []string
 	Charts               map[string][]chart
@@ -30,32 +32,18 @@ type htmlPage struct {
 	Say                  map[string]string
 }
 
+//go:embed page.tmpl
+var pageTemplate string
+
 // page is one file without scripts or anything to load.
-var page = template.Must(template.New("sweep").Parse(`<!doctype html>
-<html lang="{{.Say.lang}}"><meta charset="utf-8"><title>mqsim sweep</title>
-<style>
-body{font:15px/1.5 system-ui,sans-serif;max-width:70rem;margin:2rem auto;padding:0 1rem;color:#222;background:#fff}
-table{border-collapse:collapse;margin:1rem 0}td,th{border-bottom:1px solid #ccc;padding:.2rem .8rem .2rem 0;text-align:left}
-figure{display:inline-block;margin:.5rem 1.5rem .5rem 0}figcaption{font-size:.85rem}rect{fill:#3a6ea5}
-@media (prefers-color-scheme: dark){body{color:#ddd;background:#181818}rect{fill:#7fb0e0}}
-</style>
-<h1>mqsim sweep</h1><p>{{.What}}{{if not .Complete}} <strong>{{.Say.interrupted}}</strong>{{end}}</p>
-{{range $name := .Names}}<h2>{{$name}}</h2>
-{{template "grid" index $.Overview $name}}{{with index $.Objections $name}}{{if gt (len .) 1}}{{template "grid" .}}{{end}}{{end}}
-{{range index $.Charts $name}}<figure><svg width="264" height="104" role="img" aria-label="{{.Label}}">
-{{range .Bars}}<rect x="{{.X}}" y="{{.Y}}" width="10" height="{{.H}}"><title>{{.Title}}</title></rect>{{end}}</svg>
-<figcaption>{{.Caption}}</figcaption></figure>
-{{end}}{{end}}
-<h2>{{.Say.findings}}</h2>{{if .Findings}}{{template "grid" .Rows}}{{else}}<p>{{.Say.clean}}</p>{{end}}
-</html>
-{{define "grid"}}<table>{{range $i, $r := .}}<tr>{{range $r}}{{if $i}}<td>{{.}}</td>{{else}}<th>{{.}}</th>{{end}}{{end}}</tr>{{end}}</table>{{end}}`))
+var page = htmlframe.New(pageTemplate, nil)
 
 func (s *Summary) html(w io.Writer, say language) error {
 	p := htmlPage{Summary: s, Overview: map[string][][]string{}, Names: s.scenarios(), Charts: map[string][]chart{}, Rows: s.findings(say),
-		Objections: map[string][][]string{},
+		Objections: map[string][][]string{}, Lang: string(say),
 		Say: map[string]string{
-			"lang": string(say), "interrupted": say.text(interrupted),
-			"findings": say.text(findingsTitle), "clean": s.conclude(say),
+			"interrupted": say.text(interrupted),
+			"findings":    say.text(findingsTitle), "clean": s.conclude(say),
 		}}
 	for _, name := range p.Names {
 		p.Overview[name], p.Objections[name] = s.overview(name, say), s.tabulateObjections(name, say)
@@ -69,7 +57,7 @@ func (s *Summary) html(w io.Writer, say language) error {
 			}
 		}
 	}
-	return page.Execute(w, p)
+	return page().Execute(w, p)
 }
 
 // chart counts the values in bins of equal width; what never ended is the last bar of all.
