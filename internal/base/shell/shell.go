@@ -1,22 +1,30 @@
-// Package shell writes command lines that can be pasted.
+// Package shell writes command lines that can be pasted into sh, bash and zsh.
 package shell
 
 import (
-	"fmt"
 	"strings"
+	"unicode"
+
+	"mvdan.cc/sh/v3/syntax"
 )
 
-const safe = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_./:=,+@%"
-
-// Word quotes what a shell would not take as one word, as it is.
+// Word quotes an argument, if a shell would not take it as it is. Control characters are escaped, so that the
+// argument stays on one line and a terminal obeys none of them.
 func Word(s string) string {
-	switch {
-	case s != "" && strings.Trim(s, safe) == "" && s[0] != '=': // zsh looks =WORD up
-		return s
-	case strings.ContainsFunc(s, isControl):
-		return "$'" + escaped(s) + "'" // one line, and nothing that a terminal obeys
+	// The library quotes for scripts. It leaves ! and ^ open to an interactive shell, and escapes wide spaces in a way that sh lacks.
+	if strings.ContainsAny(s, "!^\u00a0\u3000") && !strings.ContainsFunc(s, unicode.IsControl) {
+		return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
 	}
-	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
+	// In an argument, KEY=VALUE is no assignment. Only a leading = is special, in zsh.
+	if bare := strings.ReplaceAll(s, "=", ""); quote(bare) == bare && s[0] != '=' {
+		return s
+	}
+	return quote(s)
+}
+
+func quote(s string) string {
+	quoted, _ := syntax.Quote(strings.ReplaceAll(s, "\x00", "\ufffd"), syntax.LangBash) // it refuses only NUL, which no argument can hold
+	return quoted
 }
 
 // File is Word for the name of a file, which must not look like a flag.
@@ -25,23 +33,4 @@ func File(name string) string {
 		name = "./" + name
 	}
 	return Word(name)
-}
-
-func isControl(r rune) bool { return r < ' ' || (r >= 0x7f && r < 0xa0) }
-
-func escaped(s string) string {
-	var b strings.Builder
-	for _, r := range s {
-		switch {
-		case r == '\'' || r == '\\':
-			b.WriteString(`\` + string(r))
-		case isControl(r):
-			for _, c := range []byte(string(r)) {
-				fmt.Fprintf(&b, `\x%02x`, c)
-			}
-		default:
-			b.WriteRune(r)
-		}
-	}
-	return b.String()
 }
