@@ -96,9 +96,6 @@ func Build(ctx context.Context, dir string, say func(result.Text)) error {
 	if err != nil {
 		return err
 	}
-	if code, err = shrink(code); err != nil {
-		return err
-	}
 	say(i18n.T("compressing; this takes a minute or two"))
 	small, zipped, err := compressed(ctx, code)
 	if err != nil {

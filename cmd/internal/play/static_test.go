@@ -115,16 +115,3 @@ func (b *tab) previews() {
 		require.Equal(b.t, want.YAML, b.Do(`mqsimPlay.yaml()`))
 	}
 }
-
-func TestShrinkMergesSegments(t *testing.T) {
-	const header, code, names = "\x00asm\x01\x00\x00\x00", "\x0a\x81\x80\x80\x80\x00c", "\x00\x01n"
-	const data = "\x0b\x0f\x02" + "\x00\x41\xc0\x00\x0b\x01c" + "\x00\x41\x02\x0b\x02ab" // at 64 and at 2
-	merged, err := shrink([]byte(header + code + data + names))
-	require.NoError(t, err)
-	memory := "\x00\x00ab" + strings.Repeat("\x00", 60) + "c"
-	require.Equal(t, header+code+"\x0b\x47\x01\x00\x41\x00\x0b\x41"+memory+names, string(merged))
-	for _, bad := range []string{"", header + code, header + data[:9], header + "\x0b\x03\x01\x01\x00"} {
-		_, err := shrink([]byte(bad))
-		require.ErrorIs(t, err, errModule, "%q", bad)
-	}
-}
