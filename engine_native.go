@@ -5,6 +5,8 @@ package mqsim
 import (
 	"io/fs"
 	"sync"
+
+	"github.com/mqsim/mqsim/internal/base/sourcedigest"
 )
 
 // Engine names what decides the results of this build. Builds with equal engines give equal results, translations
@@ -16,7 +18,7 @@ var Engine = sync.OnceValue(func() string { return mustDigest(source) })
 var Gateways = sync.OnceValue(func() string { return mustDigest(gateways) })
 
 func mustDigest(embedded fs.FS) string {
-	digest, err := digestOf(embedded)
+	digest, err := sourcedigest.Of(embedded)
 	if err != nil {
 		panic(err) // embedded files are always readable
 	}

@@ -22,6 +22,7 @@ import (
 
 	"github.com/mqsim/mqsim"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sourcedigest"
 	"github.com/mqsim/mqsim/internal/study"
 	"github.com/mqsim/mqsim/internal/study/course"
 	"github.com/mqsim/mqsim/internal/study/practice"
@@ -60,7 +61,7 @@ func Build(ctx context.Context, dir string, say func(result.Text)) error {
 	if err != nil {
 		return err
 	}
-	engine, err := mqsim.EngineIn(os.DirFS(root))
+	engine, err := sourcedigest.EngineIn(os.DirFS(root))
 	if err != nil {
 		return fmt.Errorf("%s: %w", root, err)
 	}

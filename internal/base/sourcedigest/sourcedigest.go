@@ -1,7 +1,5 @@
-// Package mqsim holds the source of everything that decides a result, so that builds of mqsim can be told apart.
-//
-// It may import only internal/base.
-package mqsim
+// Package sourcedigest digests Go source without its tests and comments, so that builds of mqsim can be told apart.
+package sourcedigest
 
 import (
 	"bytes"
@@ -20,7 +18,7 @@ import (
 // sourceFile is the file that says which files decide results.
 const sourceFile = "engine_source.go"
 
-// EngineIn is the Engine of a build from the source below a folder, which is the module's root.
+// EngineIn returns the mqsim.Engine of a build from the source below a folder, which is the module's root.
 func EngineIn(root fs.FS) (string, error) {
 	text, err := fs.ReadFile(root, sourceFile)
 	if err != nil {
@@ -36,7 +34,7 @@ func EngineIn(root fs.FS) (string, error) {
 	if len(kept.patterns) == 0 {
 		return "", fmt.Errorf("%s names no files", sourceFile)
 	}
-	return digestOf(kept)
+	return Of(kept)
 }
 
 // chosen are the files of a folder that match a pattern, and what is on the way to them.
@@ -60,8 +58,8 @@ func (c chosen) ReadDir(name string) ([]fs.DirEntry, error) {
 	}), err
 }
 
-// digestOf digests files without tests, comments and blank lines.
-func digestOf(files fs.FS) (string, error) {
+// Of digests files without tests, comments and blank lines.
+func Of(files fs.FS) (string, error) {
 	sum := sha256.New()
 	var text bytes.Buffer // all files share both buffers: page faults would take longer than hashing
 	var code []byte
