@@ -18,9 +18,10 @@ import "embed"
 //go:embed internal/base/interval/*[^t].go
 //go:embed internal/base/layout/*[^t].go internal/base/layout/text.go
 //go:embed internal/base/lazyregexp/*[^t].go
-//go:embed internal/base/plain/*[^t].go
 //go:embed internal/base/sliceutil/*[^t].go
 //go:embed internal/base/sourcedigest/sourcedigest.go
+//go:embed internal/base/textfile/*[^t].go
+//go:embed internal/base/yamlerror/*[^t].go
 //go:embed internal/checker/*[^t].go internal/checker/count.go internal/checker/input.go internal/checker/inspect.go internal/checker/judgement.go internal/checker/nearest.go
 //go:embed internal/checker/autopsy/*[^t].go
 //go:embed internal/checker/impact/*[^t].go internal/checker/impact/impact.go internal/checker/impact/limit.go internal/checker/impact/select.go

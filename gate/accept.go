@@ -5,8 +5,10 @@ import (
 	"errors"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/textfile"
 )
 
 // This file lets a change fail because it newly allows a loss, and lets a repository accept what fails.
@@ -24,6 +26,9 @@ func ParseAccepted(name, text string) (Accepted, error) {
 		line, _, _ = strings.Cut(line, "#")
 		switch words := strings.Fields(line); { // the name of a queue or a system can have several words
 		case len(words) == 0:
+		case !utf8.ValidString(line):
+			_, column := textfile.Position([]byte(line), textfile.IndexInvalid([]byte(line)))
+			problems = append(problems, i18n.Errorf("%s:%d:%d: %s", name, i+1, column, textfile.NotUTF8))
 		case strings.Contains(strings.Join(words[1:], ""), "=") && !strings.Contains(words[0], "="), len(words) > 2 && words[len(words)-1] == "removed":
 			all = append(all, strings.Join(words, " "))
 		default:

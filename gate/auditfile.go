@@ -11,7 +11,7 @@ import (
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/credential"
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/base/plain"
+	"github.com/mqsim/mqsim/internal/base/textfile"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -20,7 +20,8 @@ import (
 // ReadAudit decodes an audit of this release or an earlier one. It returns nil and no error for a file of another kind.
 func ReadAudit(name string, data []byte) (*auditrecord.Report, error) {
 	r := new(auditrecord.Report)
-	err := json.Unmarshal(plain.Read(data).Text, r)
+	text := textfile.Decode(data)
+	err := json.Unmarshal(text, r)
 	lacksEvents := func(c *auditrecord.Cluster) bool { return c == nil || len(c.Events) == 0 }
 	switch {
 	case r.Schema != auditrecord.Schema: // the reader of results reports syntax errors
@@ -29,6 +30,9 @@ func ReadAudit(name string, data []byte) (*auditrecord.Report, error) {
 		return nil, i18n.Errorf("%s: %w", name, err)
 	case len(r.Clusters)+len(r.Errors) == 0, slices.ContainsFunc(r.Clusters, lacksEvents):
 		return nil, i18n.Errorf("%s: the audit has no simulated failures", name)
+	}
+	if err := textfile.CheckUTF8(name, text); err != nil {
+		return nil, err
 	}
 
 	for _, c := range r.Clusters { // earlier releases also list the failures that only the cluster with the fixes can have

@@ -2,12 +2,12 @@ package result
 
 import (
 	"math"
+	"math/big"
 	"math/bits"
 	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/base/plain"
 )
 
 // Number is a quantity of a result: millionths, held as an integer. A result must have the same
@@ -186,10 +186,28 @@ func (e *notNumber) Text() Text { return i18n.ErrorText(e.err) }
 
 // UnmarshalJSON reads any number, rounded to six digits behind the point, or null.
 func (n *Number) UnmarshalJSON(b []byte) error {
-	v, err := ParseNumber(plain.Number(b))
+	v, err := ParseNumber(string(b))
 	if err != nil {
-		return &notNumber{string(b), err}
+		var isNumber bool
+		v, isNumber = parseRounded(string(b))
+		if !isNumber {
+			return &notNumber{string(b), err}
+		}
 	}
 	*n = v
 	return nil
+}
+
+// parseRounded reads a number with an exponent or with more than six decimal places, as other programs write them.
+func parseRounded(s string) (n Number, ok bool) {
+	_, exponent, _ := strings.Cut(strings.ToLower(s), "e")
+	if len(s) > 100 || len(exponent) > len("-308") { // exact arithmetic would take long
+		return 0, false
+	}
+	exact, ok := new(big.Rat).SetString(s)
+	if !ok {
+		return 0, false
+	}
+	n, err := ParseNumber(exact.FloatString(6))
+	return n, err == nil
 }

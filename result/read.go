@@ -7,14 +7,12 @@ import (
 	"io"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/base/plain"
+	"github.com/mqsim/mqsim/internal/base/textfile"
 )
 
-// Read reads a result file, also one that other tools wrote again: jq, Python, a Windows shell. name stands in its
-// errors, which say the line where there is one.
+// Read reads a result file. name stands in its errors, which say the line where there is one.
 func Read(name string, data []byte) (*File, error) {
-	text := plain.Read(data)
-	data = text.Text
+	data = textfile.Decode(data)
 	var head struct {
 		Schema  *string `json:"schema"`
 		Version string  `json:"version"`
@@ -24,7 +22,7 @@ func Read(name string, data []byte) (*File, error) {
 		return nil, i18n.Errorf("%s: the file is empty; write a result with: mqsim run NAME -f json -o FILE", name)
 	}
 	if err := json.Unmarshal(data, &head); err != nil {
-		return nil, i18n.Errorf("%w: not an mqsim result file; create one with: mqsim run NAME -f json -o FILE", located(name, text, err))
+		return nil, i18n.Errorf("%w: not an mqsim result file; create one with: mqsim run NAME -f json -o FILE", located(name, data, err))
 	}
 	switch {
 	case head.Schema == nil:
@@ -32,9 +30,12 @@ func Read(name string, data []byte) (*File, error) {
 	case *head.Schema != Schema:
 		return nil, i18n.Errorf("%s: schema is %q; this mqsim reads %q", name, *head.Schema, Schema)
 	}
+	if err := textfile.CheckUTF8(name, data); err != nil {
+		return nil, err
+	}
 	f := new(File)
 	if err := strict(data, f); err != nil {
-		err = located(name, text, err)
+		err = located(name, data, err)
 		switch {
 		case head.Version != Version:
 			err = i18n.Errorf("%w (the file was written by mqsim %s, this is %s)", err, head.Version, Version)
@@ -67,7 +68,7 @@ func strict(data []byte, v any) error {
 }
 
 // located puts file, line and column in front of an error of the decoder.
-func located(name string, text *plain.JSON, err error) error {
+func located(name string, text []byte, err error) error {
 	offset := int64(-1)
 	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
 		offset = syntax.Offset - 1
@@ -76,12 +77,12 @@ func located(name string, text *plain.JSON, err error) error {
 		offset = typ.Offset - 1
 	}
 	if bad, ok := errors.AsType[*notNumber](err); ok {
-		offset = valueAt(text.Text, bad.literal)
+		offset = valueAt(text, bad.literal)
 	}
 	if offset < 0 {
 		return i18n.Errorf("%s: %w", name, err)
 	}
-	line, column := text.Position(int(offset))
+	line, column := textfile.Position(text, int(offset))
 	return i18n.Errorf("%s:%d:%d: %w", name, line, column, err)
 }
 

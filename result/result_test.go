@@ -95,7 +95,7 @@ func TestSummary(t *testing.T) {
 	require.NotNil(t, f.Results[0].Series, "the original keeps its series")
 }
 
-// What jq, Python, R and a Windows shell make of a file is the same result.
+// What jq, Python and a Windows shell make of a file is the same result.
 func TestReadAfterOtherTools(t *testing.T) {
 	good, err := sample().Bytes()
 	require.NoError(t, err)
@@ -111,7 +111,7 @@ func TestReadAfterOtherTools(t *testing.T) {
 	require.NoError(t, decoder.Decode(&sorted))
 	indented, err := json.MarshalIndent(sorted, "", "    ")
 	require.NoError(t, err)
-	numbers := strings.NewReplacer("0.0042", "4.2e-03", "14.2", "14.200000000000001", "30000", "3e+04", "1234567", "1234567.0", "[50,0]", "[5e1, 0.0]")
+	numbers := strings.NewReplacer("0.0042", "4.2e-03", "14.2", "14.200000000000001", "30000", "3e+04", "[50,0]", "[50, 0]")
 	for name, data := range map[string][]byte{
 		"BOM":        append([]byte("\ufeff"), good...),
 		"UTF-16":     sixteen(binary.LittleEndian),
@@ -140,6 +140,7 @@ func TestReadErrors(t *testing.T) {
 		{"unknown key", `{"schema": "mqsim.result/v1", "version": "9.0", "foo": 1}`, `x.json: json: unknown field "foo" (the file was written by mqsim 9.0, this is ` + result.Version + `)`},
 		{"verdict", strings.ReplaceAll(string(good), `"verdict": "fail"`, `"verdict": "maybe"`), `results[0]: verdict "maybe"`},
 		{"number", strings.Replace(string(good), `"ended": 66.2`, `"ended": 6e99`, 1), `x.json:28:13: "6e99"`},
+		{"count", strings.Replace(string(good), "1234567", "1e+05", 1), "x.json:29:24: results.events_total cannot be a JSON number 1e+05"},
 		{"type", strings.Replace(string(good), `"system": "kafka-acks1"`, `"system": 7`, 1), "cannot be a JSON number"},
 		{"window", strings.Replace(string(good), "[2,60]", "[60,2]", 1), "window [60, 2] is not a valid time range"},
 		{"cut off", string(good[:len(good)/2]), "unexpected end"},
@@ -207,4 +208,18 @@ func FuzzRead(f *testing.F) {
 		require.NoError(t, err)
 		require.True(t, bytes.Equal(once, twice))
 	})
+}
+
+func TestNumbersOfOtherPrograms(t *testing.T) {
+	for text, want := range map[string]string{
+		"8.5e-05": "0.000085", "1e+05": "100000", "1E5": "100000", "-2.5e1": "-25", "42.0": "42", "33.333333000000003": "33.333333",
+		"0.0000005": "0.000001", "-4e-7": "0", "5e-324": "0",
+	} {
+		var n result.Number
+		require.NoError(t, json.Unmarshal([]byte(text), &n), text)
+		require.Equal(t, want, n.String(), text)
+	}
+	for _, text := range []string{"1e13", "1e999999999", "1e-999999999", `"1e5"`, "true"} {
+		require.Error(t, json.Unmarshal([]byte(text), new(result.Number)), text)
+	}
 }

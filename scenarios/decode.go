@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/yamlerror"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
@@ -163,7 +164,7 @@ func (o *object) done() {
 		}
 		path := join(o.path, short(p.key))
 		if strings.Contains(p.key, "：") {
-			o.d.fail(p.at, path, wideColon)
+			o.d.fail(p.at, path, yamlerror.WideColon)
 			continue
 		}
 		if p.value.null && strings.Contains(p.key, " ") && asPair(p.key) == "" { // {because: first one, then another}

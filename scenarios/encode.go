@@ -7,16 +7,16 @@ import (
 	"gopkg.in/yaml.v3"
 
 	"github.com/mqsim/mqsim/internal/base/credential"
-	"github.com/mqsim/mqsim/internal/base/plain"
+	"github.com/mqsim/mqsim/internal/base/textfile"
 	"github.com/mqsim/mqsim/models"
 )
 
 // WithoutCredentials returns the text of a scenario in a form that may be stored or passed on. A text that mentions no credential stays as
 // it is. Any other keeps its meaning, but loses its comments and x-* keys, which can hold one too. Nothing is left of one that is no YAML.
 func WithoutCredentials(data []byte) []byte {
-	text := plain.UTF8(data)
+	text := textfile.Decode(data)
 	if !credential.IsMentioned(string(text)) {
-		return data
+		return text
 	}
 
 	root, _ := new(Scenario).parse("", text) // Load reports the problems

@@ -173,6 +173,7 @@ func TestProblemsOfAWindowsShell(t *testing.T) {
 	_, problems := Load("s.yaml", data)
 	require.Contains(t, problems.String(), "s.yaml:2:1: duratio: unknown key")
 	require.Contains(t, problems.String(), "| duratio: 1s")
+	require.Equal(t, "name: s\r\nduratio: 1s\r\n", string(WithoutCredentials(data)), "a recording stores this as a JSON string")
 }
 
 func TestQueuesOfAFanoutInOneGroupAreWarnedOf(t *testing.T) {

@@ -8,7 +8,7 @@ import (
 	"gopkg.in/yaml.v3"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/base/plain"
+	"github.com/mqsim/mqsim/internal/base/textfile"
 )
 
 // Changes are what somebody did to a scenario without writing YAML.
@@ -35,7 +35,7 @@ func Rewrite(file string, data []byte, c Changes) (text []byte, problems Problem
 	if len(problems) > 0 {
 		return nil, problems
 	}
-	root, err := decodeDocuments(withoutVersion(plain.UTF8(data)))
+	root, err := decodeDocuments(withoutVersion(replaceInvalid(textfile.Decode(data))))
 	if err != nil {
 		return nil, Problems{{File: file, Line: 1, Col: 1, Text: i18n.Raw(err.Error())}}
 	}

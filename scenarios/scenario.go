@@ -16,7 +16,7 @@ import (
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/base/plain"
+	"github.com/mqsim/mqsim/internal/base/textfile"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/result"
@@ -190,9 +190,9 @@ func load(file string, data []byte, wanted []string, seen func(path string, keys
 
 // parse adds a file to the sources and returns its tree, or nil.
 func (s *Scenario) parse(file string, data []byte) (root *node, problems Problems) {
-	data = plain.UTF8(data) // mqsim new > my.yaml in a Windows shell
-	s.sources = append(s.sources, newSource(result.Plain(file), data))
-	root = parseYAML(len(s.sources)-1, data, func(at models.Pos, path string, text i18n.Text) {
+	text := textfile.Decode(data)
+	s.sources = append(s.sources, newSource(result.Plain(file), replaceInvalid(text)))
+	root = parseYAML(len(s.sources)-1, text, func(at models.Pos, path string, text i18n.Text) {
 		problems = append(problems, place(s.sources, at, path, "", text))
 	})
 	return root, problems

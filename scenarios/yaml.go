@@ -6,11 +6,14 @@ import (
 	"fmt"
 	"io"
 	"strings"
+	"unicode/utf8"
 
 	"gopkg.in/yaml.v3"
 
 	"github.com/mqsim/mqsim/internal/base/credential"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/textfile"
+	"github.com/mqsim/mqsim/internal/base/yamlerror"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -100,30 +103,30 @@ func parseYAML(src int, data []byte, report func(at models.Pos, path string, tex
 		report(first, "", i18n.Textf("the file has %d bytes; the limit for a scenario is 1 MiB", len(data)))
 		return nil
 	}
-	if at, ok := notUTF8(data); !ok {
-		at.Src = src
-		report(at, "", i18n.T("invalid UTF-8; save the file as UTF-8"))
-		return nil
-	}
-	doc, err := decodeDocuments(withoutVersion(data))
+	source := withoutVersion(replaceInvalid(data))
+	doc, err := decodeDocuments(source)
 	var second *secondDocument
 	switch {
 	case errors.As(err, &second):
 		report(models.Pos{Src: src, Line: second.line, Col: 1}, "", i18n.T("a second YAML document starts here; a file can hold only one scenario"))
 		return nil
 	case err != nil:
-		at, text := yamlError(src, data, err)
-		report(at, "", text)
+		mistake := yamlerror.Explain(string(source), err)
+		report(models.Pos{Src: src, Line: mistake.Line, Col: mistake.Col}, "", mistake.Text)
 		return nil
 	case doc == nil:
 		report(first, "", i18n.T("the scenario is empty"))
 		return nil
 	case doc.Kind == yaml.ScalarNode:
-		if at, text, found := foreignMark(data, 1); found { // name：x is one text
-			at.Src = src
-			report(at, "", text)
+		if mistake, found := yamlerror.FindLookalike(string(source), 1); found { // name：x is one text
+			report(models.Pos{Src: src, Line: mistake.Line, Col: mistake.Col}, "", mistake.Text)
 			return nil
 		}
+	}
+	if at, found := findInvalidValue(doc, data); found {
+		at.Src = src
+		report(at, "", i18n.T(textfile.NotUTF8))
+		return nil
 	}
 	credential.RedactYAML(doc, "")
 	p := &parser{src: src, report: report}
@@ -132,6 +135,38 @@ func parseYAML(src int, data []byte, report func(at models.Pos, path string, tex
 		return nil
 	}
 	return root
+}
+
+// replaceInvalid replaces the bytes that are not UTF-8, which the library refuses even in a comment.
+func replaceInvalid(text []byte) []byte { return bytes.ToValidUTF8(text, []byte("\ufffd")) }
+
+// findInvalidValue finds the first byte that is not UTF-8 in a key or a value. text is the document before replaceInvalid.
+func findInvalidValue(n *yaml.Node, text []byte) (at models.Pos, found bool) {
+	if utf8.Valid(text) {
+		return at, false
+	}
+	value := firstReplaced(n)
+	if value == nil {
+		return at, false
+	}
+	lines := bytes.SplitAfterN(text, []byte("\n"), max(value.Line, 1))
+	rest := lines[len(lines)-1]
+	offset := max(0, textfile.IndexInvalid(rest))
+	at.Line, at.Col = textfile.Position(text, len(text)-len(rest)+offset)
+	return at, true
+}
+
+// firstReplaced returns the first key or value with a replacement character, or nil.
+func firstReplaced(n *yaml.Node) *yaml.Node {
+	if strings.ContainsRune(n.Value, utf8.RuneError) {
+		return n
+	}
+	for _, child := range n.Content {
+		if found := firstReplaced(child); found != nil {
+			return found
+		}
+	}
+	return nil
 }
 
 type secondDocument struct{ line int }

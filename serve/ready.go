@@ -14,6 +14,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/textfile"
 )
 
 // Ready is what the ready file says: where clusters are, and how to break them.
@@ -93,7 +94,7 @@ func ReadReady(path string) (r Ready, err error) {
 		return r, err
 	}
 	defer f.Close() //nolint:errcheck // it was only read
-	if json.NewDecoder(io.LimitReader(f, 1<<20)).Decode(&r) != nil || r.Control == "" {
+	if json.NewDecoder(textfile.NewReader(io.LimitReader(f, 1<<20))).Decode(&r) != nil || r.Control == "" {
 		return Ready{}, i18n.Errorf("%s is not a ready file written by mqsim serve", path)
 	}
 	return r, nil

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/base/plain"
+	"github.com/mqsim/mqsim/internal/base/textfile"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -145,10 +145,13 @@ func (s State) isOverloaded(load float64) bool {
 // Read reads a report in JSON. It returns nil and no error for a file of another kind.
 func Read(name string, data []byte) (*Report, error) {
 	var head struct{ Schema string }
-	text := plain.Read(data).Text
+	text := textfile.Decode(data)
 	_ = json.Unmarshal(text, &head)
 	if head.Schema != Schema { // the reader of that kind reports syntax errors
 		return nil, nil
+	}
+	if err := textfile.CheckUTF8(name, text); err != nil {
+		return nil, err
 	}
 	r := new(Report)
 	if err := json.Unmarshal(text, r); err != nil {

@@ -1,7 +1,10 @@
 package cli
 
 import (
+	"bufio"
+	"bytes"
 	"errors"
+	"io"
 	"os"
 	"slices"
 	"strings"
@@ -10,7 +13,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/outfile"
-	"github.com/mqsim/mqsim/internal/base/plain"
+	"github.com/mqsim/mqsim/internal/base/textfile"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
 )
@@ -131,15 +134,29 @@ func readResultWith[T any](path string, decode func(name string, data []byte) (*
 	if info, err := in.Stat(); err == nil && info.Size() > maxResult {
 		return nil, usage("%s is %d MB, which is too large for a result file", path, info.Size()>>20)
 	}
-	data, err := plain.ReadJSON(in, maxResult)
-	if errors.Is(err, plain.ErrTooLarge) {
-		return nil, usage("%s has more than %d MB, which is too large for a result file", path, maxResult>>20)
-	} else if err != nil {
+	data, err := readJSON(io.LimitReader(in, maxResult+1))
+	if err != nil {
 		return nil, usage("%w", err)
+	}
+	if len(data) > maxResult {
+		return nil, usage("%s has more than %d MB, which is too large for a result file", path, maxResult>>20)
 	}
 	f, err := decode(path, data)
 	if err != nil {
 		return nil, usage("%w", err)
 	}
 	return f, nil
+}
+
+// readJSON reads a file to its end, unless its beginning shows that it is no JSON. That is enough for the decoder to say what is wrong.
+func readJSON(file io.Reader) ([]byte, error) {
+	in := bufio.NewReader(file)
+	head, err := in.Peek(in.Size())
+	if err != nil && !errors.Is(err, io.EOF) {
+		return nil, err
+	}
+	if text := bytes.TrimSpace(textfile.Decode(head)); len(text) > 0 && text[0] != '{' && text[0] != '[' {
+		return head, nil
+	}
+	return io.ReadAll(in)
 }

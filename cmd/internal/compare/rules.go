@@ -9,7 +9,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/compare/git"
 	"github.com/mqsim/mqsim/gate"
 	"github.com/mqsim/mqsim/internal/base/outfile"
-	"github.com/mqsim/mqsim/internal/base/plain"
+	"github.com/mqsim/mqsim/internal/base/textfile"
 )
 
 // Rules say what fails a comparison.
@@ -44,7 +44,7 @@ func (r *Rules) readAccepted(name string) (gate.Accepted, error) {
 		return nil, nil
 	}
 
-	accepted, problems := gate.ParseAccepted(name, string(plain.UTF8(data)))
+	accepted, problems := gate.ParseAccepted(name, string(textfile.Decode(data)))
 	if err := cmp.Or(err, problems); err != nil {
 		return nil, refuse("%w", err)
 	}

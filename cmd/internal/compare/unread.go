@@ -11,7 +11,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/base/plain"
+	"github.com/mqsim/mqsim/internal/base/textfile"
 )
 
 // This file finds the changes in what the importer does not read, by comparing the text of its spans.
@@ -114,7 +114,7 @@ func (s *side) readLines(name string) []string {
 	if err != nil {
 		return []string{s.tree.FindSparseID(name, s.isRevision)}
 	}
-	return strings.Split(string(plain.UTF8(data)), "\n")
+	return strings.Split(string(textfile.Decode(data)), "\n")
 }
 
 // digest returns a short word for some lines. Their comments, indentation and line endings do not count, nor does the comma that

@@ -143,6 +143,9 @@ func read(files []File, opt Options) (*Inventory, error) {
 		names = append(names, f.Name)
 	}
 	read, spans := r.filesRead(), r.findSpans()
+	for _, name := range read {
+		r.Log.WarnOfEncoding(name, r.Files.TextOf(name))
+	}
 	for _, c := range out.Clusters {
 		c.Reading.Files, c.origin.asRead, c.origin.ignore = slices.Clone(read), new(*c), r.ignore
 		c.Title, c.streamsAsRead = result.Plain(c.Title), fmt.Sprint(c.Streams)

@@ -9,11 +9,12 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/mqsim/mqsim"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/outfile"
-	"github.com/mqsim/mqsim/internal/base/plain"
+	"github.com/mqsim/mqsim/internal/base/textfile"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -123,7 +124,7 @@ func readStore(path string, lean bool) (*Store, error) {
 	defer func() { _ = f.Close() }()
 	s := newStore()
 	s.lean = lean
-	if err := s.read(f); err != nil {
+	if err := s.read(textfile.NewReader(f)); err != nil {
 		return nil, i18n.Errorf("%s: %w", path, err)
 	}
 	return s, nil
@@ -131,9 +132,6 @@ func readStore(path string, lean bool) (*Store, error) {
 
 // maxRow is far more than a line of a sweep has.
 const maxRow = 64 << 20
-
-// maxSpread bounds a file that another tool has reformatted, which has to be read whole.
-const maxSpread = 256 << 20
 
 // maxForeign is how many lines are read in search of the first one of a sweep.
 const maxForeign = 10_000
@@ -153,21 +151,12 @@ func readRow(in *bufio.Reader) ([]byte, error) {
 
 func (s *Store) read(from io.Reader) error {
 	in := bufio.NewReaderSize(from, 1<<16)
-	if head, _ := in.Peek(1 << 10); plain.Spread(head) {
-		all, err := io.ReadAll(io.LimitReader(in, maxSpread+1))
-		if err != nil {
-			return err
-		} else if len(all) > maxSpread {
-			return ErrForeign
-		}
-		in = bufio.NewReader(bytes.NewReader(plain.Rows(all)))
-	}
 	for {
 		row, err := readRow(in)
 		if err != nil && !errors.Is(err, io.EOF) {
 			return err
 		}
-		text := bytes.Trim(row, "\x00\r\n\t \ufeff") // a crash leaves zeros, an editor a mark
+		text := bytes.Trim(row, "\x00\r\n\t ") // a crash leaves zeros
 		known, problem := s.parse(text)
 		switch {
 		case problem != nil:
@@ -204,7 +193,9 @@ func (s *Store) check() error {
 
 // parse takes in a header or the lines of a unit.
 func (s *Store) parse(text []byte) (known bool, err error) {
-	text = plain.Read(text).Text
+	if !utf8.Valid(text) { // the decoder would replace the bytes, and could make one name of two
+		return false, nil
+	}
 	var h Header
 	if bytes.HasPrefix(text, []byte("{")) && json.Unmarshal(text, &h) == nil && h.Schema == Schema {
 		if s.last.Schema != "" && familyOf(h.What) != familyOf(s.last.What) {
@@ -315,7 +306,7 @@ func Resume(path, what string, force bool) (*Store, error) {
 }
 
 func openStore(path, what string, lean bool) (*Store, error) {
-	if err := unspread(path); err != nil {
+	if err := saveAsUTF8(path); err != nil {
 		return nil, i18n.Errorf("%s: %w", path, err)
 	}
 	f, err := os.OpenFile(path, os.O_RDWR|os.O_CREATE, 0o644)
@@ -333,8 +324,8 @@ func openStore(path, what string, lean bool) (*Store, error) {
 	return nil, errors.Join(i18n.Errorf("%s: %w", path, err), f.Close())
 }
 
-// unspread gives a file that jq, an editor or a Windows shell wrote again its own form, in which lines can be added.
-func unspread(path string) error {
+// saveAsUTF8 rewrites a file that has a byte-order mark, so that lines can be added to it and replaced in it.
+func saveAsUTF8(path string) error {
 	f, err := os.Open(path)
 	if err != nil {
 		return nil // there is none, or openStore tells why not
@@ -344,12 +335,12 @@ func unspread(path string) error {
 	if err != nil || !info.Mode().IsRegular() {
 		return err
 	}
-	head := make([]byte, 1<<10)
-	n, _ := io.ReadFull(f, head)
-	if !plain.Spread(head[:n]) {
+	head := make([]byte, 4)
+	n, _ := f.ReadAt(head, 0)
+	if bytes.Equal(textfile.Decode(head[:n]), head[:n]) {
 		return nil
 	}
-	if err := newStore().read(io.MultiReader(bytes.NewReader(head[:n]), f)); err != nil {
+	if err := newStore().read(textfile.NewReader(f)); err != nil {
 		return err // something else, which stays as it is
 	}
 	unlock, err := outfile.Lock(path)
@@ -366,7 +357,7 @@ func unspread(path string) error {
 	if err != nil {
 		return err
 	}
-	return file.Put(plain.Rows(data))
+	return file.Put(textfile.Decode(data))
 }
 
 func (s *Store) resume(h Header) error {

@@ -318,7 +318,7 @@ func TestSeeds(t *testing.T) {
 	require.NotEqual(t, familyOf("seeds 1..3: a/kafka=1"), familyOf("seeds 1..3, ties shuffled: a/kafka=1"))
 }
 
-// A file that jq, Python or a Windows shell wrote again is read, and a sweep goes on with it.
+// A file that Python or a Windows shell wrote again is read, and a sweep goes on with it.
 func TestStoresOfOtherTools(t *testing.T) {
 	path := filepath.Join(t.TempDir(), "sweep.jsonl")
 	src := Scenarios([]*scenarios.Scenario{load(t, tiny)}, seeds(2), "seeds 1..2")
@@ -338,8 +338,8 @@ func TestStoresOfOtherTools(t *testing.T) {
 		wide = append(wide, byte(c), 0)
 	}
 	for name, data := range map[string][]byte{
-		"jq": spread.Bytes(), "PowerShell": wide,
-		"R": []byte(strings.ReplaceAll(strings.ReplaceAll(string(own), `"attempted":200`, `"attempted":2e+02`), `"seed":1,`, `"seed": 1.0, `)),
+		"PowerShell": wide, "Notepad": append([]byte("\ufeff"), own...),
+		"Python": []byte(strings.ReplaceAll(string(own), `"attempted":200`, `"attempted": 2e+02`)),
 	} {
 		require.NotEqual(t, own, data)
 		require.NoError(t, os.WriteFile(path, data, 0o600))
@@ -361,6 +361,13 @@ func TestStoresOfOtherTools(t *testing.T) {
 		require.Zero(t, back.Damaged, name)
 		require.Len(t, back.Lines, 3, name)
 	}
+
+	require.NoError(t, os.WriteFile(path, spread.Bytes(), 0o600))
+	_, err = openStore(path, src.What, false)
+	require.ErrorIs(t, err, ErrForeign, "an indented file has no JSON lines")
+	kept, err := os.ReadFile(path)
+	require.NoError(t, err)
+	require.Equal(t, spread.Bytes(), kept)
 }
 
 // Lines of drawn schedules are sorted by name, where 1411 comes before 41.

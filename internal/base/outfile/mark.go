@@ -13,6 +13,8 @@ import (
 	"os"
 	"slices"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/base/textfile"
 )
 
 // This file has the marks by which mqsim recognises its own files: a checksum of the content, or else a schema or a header.
@@ -167,7 +169,7 @@ func (k Kind) matchesChecksum(f *os.File, s syntax) bool {
 // matchesSchema reports whether a file is a JSON document of the kind, with nothing after it.
 func (k Kind) matchesSchema(f io.Reader) bool {
 	var document struct{ Schema, Title any }
-	in := json.NewDecoder(f)
+	in := json.NewDecoder(textfile.NewReader(f))
 	if in.Decode(&document) != nil {
 		return false
 	}

@@ -15,6 +15,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/outfile"
+	"github.com/mqsim/mqsim/internal/base/textfile"
 	"github.com/mqsim/mqsim/internal/study/practice"
 )
 
@@ -133,7 +134,7 @@ func lock(path string) (unlock func(), err error) {
 
 // read returns the state in a file. A missing file is an empty state.
 func read(path string) (practice.State, error) {
-	text, err := os.ReadFile(path)
+	data, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
 		return practice.State{}, nil
 	}
@@ -141,7 +142,7 @@ func read(path string) (practice.State, error) {
 		return practice.State{}, err
 	}
 	var c content
-	if json.Unmarshal(text, &c) != nil || c.Format != format || c.Known == nil {
+	if json.Unmarshal(textfile.Decode(data), &c) != nil || c.Format != format || c.Known == nil {
 		return practice.State{}, i18n.Errorf("%s is damaged, or a newer mqsim wrote it; repair or remove the file", path)
 	}
 	return c.State, nil

@@ -14,7 +14,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/base/plain"
+	"github.com/mqsim/mqsim/internal/base/textfile"
 	"github.com/mqsim/mqsim/models"
 	model "github.com/mqsim/mqsim/models/rabbitmq"
 	"github.com/mqsim/mqsim/models/rabbitmq/tables"
@@ -59,7 +59,7 @@ type definition struct {
 
 // ReadDefinitions reads a file as rabbitmqctl export_definitions or the management UI write it.
 func ReadDefinitions(file string, data []byte) (*Definitions, error) {
-	text, d := plain.UTF8(data), &Definitions{}
+	text, d := textfile.Decode(data), &Definitions{}
 	cursor := place{file: file, text: text, line: 1}
 	var sections map[string]json.RawMessage
 	if err := json.Unmarshal(text, &sections); err != nil {
@@ -71,6 +71,9 @@ func ReadDefinitions(file string, data []byte) (*Definitions, error) {
 		"bindings": &d.Bindings}
 	if !slices.ContainsFunc(slices.Sorted(maps.Keys(sections)), func(name string) bool { return loaded[name] != nil }) {
 		return nil, i18n.Errorf("%s: expected RabbitMQ definitions: a JSON object with vhosts, policies, exchanges, queues or bindings", cursor.at(0))
+	}
+	if err := textfile.CheckUTF8(file, text); err != nil {
+		return nil, err
 	}
 	var problems []error
 	members(text, 0, func(name string, section []byte, offset int) {

@@ -10,7 +10,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
-	"github.com/mqsim/mqsim/internal/base/plain"
+	"github.com/mqsim/mqsim/internal/base/textfile"
 )
 
 // This file tells the scenarios of mqsim from other YAML and JSON.
@@ -48,7 +48,7 @@ func holdsScenario(file importer.File) bool {
 // countSigns counts the typical keys at the top level, and a broker among the systems. A file without systems has none.
 // isExact says that the key systems is spelled correctly.
 func countSigns(data []byte) (signs int, isExact bool) {
-	text := string(plain.UTF8(data))
+	text := string(textfile.Decode(data))
 	if !scenarioWord.MatchString(text) {
 		return 0, false
 	}

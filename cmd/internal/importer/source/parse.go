@@ -6,8 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
-	"strconv"
 	"strings"
 	"unicode/utf8"
 
@@ -15,6 +13,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/yamlerror"
 )
 
 // This file parses YAML and JSON into trees.
@@ -23,11 +22,6 @@ import (
 const (
 	MaxAliased = 300_000 // values that aliases repeat
 	MaxNesting = 200
-)
-
-var (
-	yamlLine      = lazyregexp.New(`line (\d+): `)
-	unknownAnchor = lazyregexp.New(`(?s)unknown anchor '(.*)' referenced`)
 )
 
 // ReadYAML reads all documents of a file.
@@ -44,26 +38,7 @@ func (n *Notes) ReadYAML(text string, at Place) []*Tree {
 			return out
 		}
 		if err != nil {
-			line := 1
-			if m := yamlLine.FindStringSubmatch(err.Error()); m != nil {
-				line, _ = strconv.Atoi(m[1])
-			}
-			if m := unknownAnchor.FindStringSubmatch(err.Error()); m != nil { // often a password that begins with *
-				line = 1 + max(0, slices.IndexFunc(c.lines, func(l string) bool { return strings.Contains(l, "*"+m[1]) }))
-				n.Fail(at.Below(line-1, c.lines[line-1]), "",
-					"not YAML: a value that begins with * refers to an anchor, and there is none of that name; put the value in quotes")
-				return out
-			}
-			what := i18n.Raw(strings.TrimPrefix(yamlLine.ReplaceAllString(err.Error(), ""), "yaml: "))
-			switch wrong := c.lines[max(1, min(line, len(c.lines)))-1]; {
-			case strings.Contains(wrong, "{{") || strings.Contains(text, "{{-") || strings.Contains(text, "{{ .Values"):
-				what = i18n.T("this is a template; pass the rendered file (helm template) or its values")
-			case strings.HasPrefix(strings.TrimLeft(wrong, " "), "\t"):
-				what = i18n.T("YAML does not allow tabs for indentation; use spaces")
-			case strings.HasPrefix(wrong, "```"):
-				what = i18n.T("this is a Markdown code fence; remove the lines with ```")
-			}
-			n.Fail(at.Below(line-1, ""), "", "not YAML: %s", what)
+			c.explain(text, err)
 			return out
 		}
 		if len(doc.Content) == 1 {
@@ -73,6 +48,17 @@ func (n *Notes) ReadYAML(text string, at Place) []*Tree {
 			}
 		}
 	}
+}
+
+// explain notes why a text is not YAML.
+func (c *yamlReader) explain(text string, err error) {
+	mistake := yamlerror.Explain(text, err)
+	isTemplate := strings.Contains(c.lines[mistake.Line-1], "{{") || strings.Contains(text, "{{-") || strings.Contains(text, "{{ .Values")
+	if isTemplate {
+		mistake.Col = 1
+		mistake.Text = i18n.T("invalid YAML: this is a template; pass the rendered file (helm template) or its values")
+	}
+	c.Fail(c.place(&yaml.Node{Line: mistake.Line, Column: mistake.Col}), "", "%s", mistake.Text)
 }
 
 var (

@@ -1,78 +1,43 @@
 package source
 
 import (
-	"bytes"
 	"strings"
 	"unicode/utf8"
 
-	"golang.org/x/text/encoding"
-	"golang.org/x/text/encoding/charmap"
-	"golang.org/x/text/encoding/simplifiedchinese"
-	"golang.org/x/text/encoding/unicode"
-
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/textfile"
 )
 
 var errNoText = i18n.Errorf("is not a text file")
 
-// DecodeText reads a file as people save it: with or without a byte-order mark, in UTF-8, UTF-16, GBK or Latin-1, with the
-// line ends of any system. What comes out is UTF-8 with \n.
+// DecodeText returns the text of a file in valid UTF-8, with \n for the line ends of any system.
 func DecodeText(data []byte) (string, error) {
-	text := string(data)
-	if e := encodingOf(data); e != nil {
-		decoded, err := e.NewDecoder().Bytes(data)
-		if err != nil {
-			return "", errNoText
-		}
-		text = string(decoded)
-	}
-	text = strings.TrimPrefix(text, "\ufeff")
+	text := string(textfile.Decode(data))
 	if strings.IndexByte(text, 0) >= 0 {
 		return "", errNoText
 	}
+	text = strings.ToValidUTF8(text, string(utf8.RuneError))
 	return strings.ReplaceAll(strings.ReplaceAll(text, "\r\n", "\n"), "\r", "\n"), nil
 }
 
-// encodingOf guesses how a text was saved; nil is UTF-8. Settings are ASCII in all of them but UTF-16, so a wrong guess
-// between the last two costs a name or a comment at most.
-func encodingOf(data []byte) encoding.Encoding {
-	switch {
-	case bytes.HasPrefix(data, []byte{0xff, 0xfe}), zeros(data, 1):
-		return unicode.UTF16(unicode.LittleEndian, unicode.UseBOM)
-	case bytes.HasPrefix(data, []byte{0xfe, 0xff}), zeros(data, 0):
-		return unicode.UTF16(unicode.BigEndian, unicode.UseBOM)
-	case utf8.Valid(data):
-		return nil
-	case pairs(data):
-		return simplifiedchinese.GB18030
-	}
-	return charmap.Windows1252
-}
+// blockComment ends with the text at the latest, so that the search for its end is not repeated.
+const blockComment = `(?s:/\*.*?(?:\*/|\z)|<!--.*?(?:-->|\z)|\{#.*?(?:#\}|\z))`
 
-// zeros says that every other byte of the beginning is 0, as in UTF-16 of ASCII text.
-func zeros(data []byte, from int) bool {
-	head := data[:min(len(data), 64)&^1]
-	for i := from; i < len(head); i += 2 {
-		if head[i] != 0 || head[i^1] == 0 {
-			return false
+// commentOrReplaced matches a comment in any of the formats that are read, or a character that DecodeText has replaced.
+var commentOrReplaced = lazyregexp.New(`(?m)(?:^|[ \t]|\{\{)` + blockComment + `|(?:^|[ \t])(?:#|//|%).*|^[ \t]*[;!].*|\x{fffd}`)
+
+// WarnOfEncoding warns of the first character outside comments that was not UTF-8. The file is not refused, because most
+// such text is a description or the message of a script.
+func (n *Notes) WarnOfEncoding(name, text string) {
+	if !strings.ContainsRune(text, utf8.RuneError) {
+		return
+	}
+	for _, match := range commentOrReplaced.FindAllStringIndex(text, -1) {
+		if text[match[0]:match[1]] == string(utf8.RuneError) {
+			line, column := textfile.Position([]byte(text), match[0])
+			n.Warn(Place{name, line, column}, "", "invalid UTF-8, so names that differ only in such characters are taken for one; save the file as UTF-8")
+			return
 		}
 	}
-	return len(head) > 0
-}
-
-// pairs says that bytes above ASCII stand in pairs nearly everywhere, as Chinese characters do in GBK. Letters with
-// accents stand alone.
-func pairs(data []byte) bool {
-	even, odd, run := 0, 0, 0
-	for _, b := range append(data[:len(data):len(data)], 0) {
-		switch {
-		case b >= 0x80:
-			run++
-		case run > 0 && run%2 == 0:
-			even, run = even+1, 0
-		case run > 0:
-			odd, run = odd+1, 0
-		}
-	}
-	return even > 4*odd
 }

@@ -15,6 +15,7 @@ var allFiles embed.FS
 //go:embed cmd-internal-play.po faults.po models*.po result.po runner.po scenarios.po sim.po
 //go:embed internal-advice*.po internal-base-i18n.po internal-checker*.po internal-explain-*.po
 //go:embed internal-study.po internal-study-course.po internal-study-syllabus.po
+//go:embed internal-base-textfile.po internal-base-yamlerror.po
 var engineFiles embed.FS
 
 // Files returns the gettext files of this build. The linker drops those that it does not use.
