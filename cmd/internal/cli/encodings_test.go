@@ -51,6 +51,7 @@ func kindsOfFiles(t *testing.T) []fileKind {
 	}
 	const refused, warned = `: invalid UTF-8; save`, `: .*invalid UTF-8, so names`
 	const definitions = "{\"queues\": [\n  {\"name\": \"订单\", \"vhost\": \"/\", \"durable\": true, \"arguments\": {\"x-queue-type\": \"quorum\"}}\n]}\n"
+	const compose = "# COMMENT\nservices:\n  mq: # COMMENT\n    image: rabbitmq:3.13\n    hostname: mq\n"
 	baseline := stored("baseline.json")
 	compareAccepting := func(t *testing.T) string {
 		files{"base.json": baseline}.Write(t, ".")
@@ -72,7 +73,7 @@ func kindsOfFiles(t *testing.T) []fileKind {
 			{"Name=a", "Name=" + inGBK, `broker.conf:2:12` + warned},
 		}},
 		{"advanced.config", "%% COMMENT\n[{rabbit, [{cluster_partition_handling, autoheal}]}]. % COMMENT\n", printedBy("import advanced.config"), `autoheal`, nil},
-		{"compose.yaml", "# COMMENT\nservices:\n  mq: # COMMENT\n    image: rabbitmq:3.13\n    hostname: mq\n", printedBy("import compose.yaml"), `"3.13"`, []fileEdit{
+		{"compose.yaml", compose, printedBy("import compose.yaml"), `"3.13"`, []fileEdit{
 			{"    hostname", "\thostname", `compose.yaml:5:1: invalid YAML: indent with spaces`},
 			{"hostname: mq", "hostname: " + inGBK, `compose.yaml:5:15` + warned},
 		}},

@@ -149,16 +149,16 @@ func inUTF16(t *testing.T, text string, big bool) string {
 // Hostile files are errors with a place.
 func TestBadFiles(t *testing.T) {
 	for name, c := range map[string]struct{ text, want string }{
-		"binary":          {"\x7fELF\x02\x01\x01\x00\x00\x00\xff\xfe\x00", "f:1:1: is not a text file"},
-		"unmarked UTF-16": {inUTF16(t, "broker.id=0\n", false), "f:1:1: is not a text file"},
-		"JSON cut short":  {"{\"queues\": [{\"name\": \"a\"", "f:1:25: not JSON: the file ends too early"},
-		"JSON":            {"{\"queues\":\n  [}]}", "f:2:4: not JSON: invalid character '}' looking for beginning of value"},
-		"YAML":            {"services:\n  kafka:\n image: x\n  y: [", "f:3:2: invalid YAML: the indentation"},
-		"aliases":         {"services: &a\n  x: [*a, *a]\n", "its aliases expand infinitely"},
-		"escape":          {"broker.id=1\nlog.dirs=C:\\users\\kafka\n", `f:2:1: Java rejects this line: \u must be followed by four hexadecimal digits`},
-		"a poem":          {"Das Wasser rauscht', das Wasser schwoll,\nEin Fischer saß daran", "f:1:1: the file has no setting of Kafka, RocketMQ or RabbitMQ"},
-		"wrong values":    {"broker.id=1\nmin.insync.replicas=two\nzookeeper.connect=a:1\nlog.retention.hours=48 # two days\n", "f:2:1: min.insync.replicas: the value is not a number\nf:4:1: log.retention.hours: the value extends to the end of the line; put the comment on its own line"},
-		"Erlang":          {"[{rabbit, [{heartbeat, 60}}].", "f:1:"},
+		"binary":         {"\x7fELF\x02\x01\x01\x00\x00\x00\xff\xfe\x00", "f:1:1: is not a text file"},
+		"UTF-16, no BOM": {inUTF16(t, "broker.id=0\n", false), "f:1:1: is not a text file"},
+		"JSON cut short": {"{\"queues\": [{\"name\": \"a\"", "f:1:25: not JSON: the file ends too early"},
+		"JSON":           {"{\"queues\":\n  [}]}", "f:2:4: not JSON: invalid character '}' looking for beginning of value"},
+		"YAML":           {"services:\n  kafka:\n image: x\n  y: [", "f:3:2: invalid YAML: the indentation"},
+		"aliases":        {"services: &a\n  x: [*a, *a]\n", "its aliases expand infinitely"},
+		"escape":         {"broker.id=1\nlog.dirs=C:\\users\\kafka\n", `f:2:1: Java rejects this line: \u must be followed by four hexadecimal digits`},
+		"a poem":         {"Das Wasser rauscht', das Wasser schwoll,\nEin Fischer saß daran", "f:1:1: the file has no setting of Kafka, RocketMQ or RabbitMQ"},
+		"wrong values":   {"broker.id=1\nmin.insync.replicas=two\nzookeeper.connect=a:1\nlog.retention.hours=48 # two days\n", "f:2:1: min.insync.replicas: the value is not a number\nf:4:1: log.retention.hours: the value extends to the end of the line; put the comment on its own line"},
+		"Erlang":         {"[{rabbit, [{heartbeat, 60}}].", "f:1:"},
 	} {
 		_, err := Read([]File{{"f", []byte(c.text)}}, Options{})
 		require.ErrorContains(t, err, c.want, name)
