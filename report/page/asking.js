@@ -92,7 +92,7 @@ function works(answer) {
 
 // refuse says what was wrong with a request, and leaves the page as it was before.
 function refuse(answer) {
-  page.notes = ((answer && answer.problems) || []).slice(0, 3).map(p => (p.line ? `${p.line}:${p.column}: ` : '') + local({en: p.text, zh: p.text_zh}));
+  page.notes = ((answer && answer.problems) || []).slice(0, 3).map(p => (p.line ? `${p.line}:${p.column}: ` : '') + local(p.text));
   const invalid = answer?.results?.results.find(r => r.invalid); // a cluster that never became ready has no picture
   if (invalid) page.notes = [local({en: invalid.invalid[0], zh: invalid.invalid_zh?.[0]})];
   if (!page.notes.length) page.notes = [say('The engine rejected this request.')];

@@ -21,7 +21,7 @@ const CLOSEUP_MARGIN = 56; // px between the view and the bottom of the dialog
 async function sequenceOf(run, follow, signal) {
   if (!page.engine.canPlay) return run.sequences.find(s => s.name === follow.first) || run.sequences[0];
   const answer = await page.engine.play({...page.asked, systems: [run.name], only: run.name, preview: page.answer.preview, follow}, signal);
-  if (!answer.sequence) throw new Error(local({en: answer.problems[0].text, zh: answer.problems[0].text_zh}));
+  if (!answer.sequence) throw new Error(local(answer.problems[0].text));
   return answer.sequence;
 }
 

@@ -33,7 +33,7 @@ export class Player {
     });
 
     const [problem] = answer.problems;
-    if (problem) throw new Error(local({en: problem.text, zh: problem.text_zh}));
+    if (problem) throw new Error(local(problem.text));
     if (!answer.results.results[0].picture?.sequences) throw new Error(say('With this change, no message is sent.'));
 
     this.answers.delete(key); // a map keeps its order of insertion

@@ -90,10 +90,9 @@ type Answer struct {
 
 // Problem is a reason not to run, in the YAML of the answer. Line and Column are 0 if it is in the request itself.
 type Problem struct {
-	Line   int    `json:"line"`
-	Column int    `json:"column"`
-	Text   string `json:"text"`
-	TextZH string `json:"text_zh,omitempty"`
+	Line   int       `json:"line"`
+	Column int       `json:"column"`
+	Text   i18n.Text `json:"text"`
 }
 
 // Engine knows the scenarios that can be played.
@@ -227,12 +226,11 @@ func (d deadline) Err() error {
 func (a *Answer) refuse(err error) {
 	var found scenarios.Problems
 	if !errors.As(err, &found) {
-		a.Problems = append(a.Problems, Problem{Text: err.Error(), TextZH: i18n.ErrorText(err).Zh})
+		a.Problems = append(a.Problems, Problem{Text: i18n.ErrorText(err)})
 		return
 	}
 	for _, p := range found {
-		text := p.Description()
-		out := Problem{Line: p.Line, Column: p.Col, Text: text.En, TextZH: text.Zh}
+		out := Problem{Line: p.Line, Column: p.Col, Text: p.Description()}
 		if p.File == "--set" {
 			out.Line, out.Column = 0, 0
 		}

@@ -120,7 +120,11 @@ func TestPastStays(t *testing.T) {
 }
 
 func TestRefusals(t *testing.T) {
-	for request, want := range map[string]Problem{
+	type inEnglish struct {
+		Line, Column int
+		Text         string
+	}
+	for request, want := range map[string]inEnglish{
 		`{"scenario": "primary-crush"}`:                                                                          {Text: `there is no scenario "primary-crush"; did you mean primary-crash?`},
 		`{"v": 2, "scenario": "primary-crash"}`:                                                                  {Text: "this request has version 2, but this mqsim supports only up to 1; upgrade mqsim"},
 		`{"scenario": "free-kafka", "systems": ["x"]}`:                                                           {Text: `there is no system "x" (available: kafka)`},
@@ -133,15 +137,15 @@ func TestRefusals(t *testing.T) {
 		a, f := ask(t, request)
 		require.Nil(t, f, request)
 		require.NotEmpty(t, a.Problems, request)
+		got := a.Problems[0]
 		if want.Text == "" {
-			want.Text = a.Problems[0].Text
+			want.Text = got.Text.En
 		}
-		want.TextZH = a.Problems[0].TextZH
-		require.True(t, strings.ContainsFunc(want.TextZH, func(r rune) bool { return unicode.Is(unicode.Han, r) }), request)
-		require.Equal(t, want, a.Problems[0], request)
+		require.True(t, strings.ContainsFunc(got.Text.Zh, func(r rune) bool { return unicode.Is(unicode.Han, r) }), request)
+		require.Equal(t, want, inEnglish{got.Line, got.Column, got.Text.En}, request)
 	}
 	a, _ := ask(t, `{"scenario": "free-kafka", "edits": [{"set": {"key": "workload.producerRate", "value": 2000000}}]}`)
-	require.Contains(t, a.Problems[0].Text, "the page's limits are 4,000,000 messages")
+	require.Contains(t, a.Problems[0].Text.En, "the page's limits are 4,000,000 messages")
 }
 
 // A preview is quick and says that it is one; it has the same faults and stories of nearly the same length.

@@ -21,7 +21,7 @@ func TestFollowRequest(t *testing.T) {
 	}
 	a := ask("kafka", result.Selection{First: "p0-3", Count: 2})
 	require.Equal(t, []string{"p0-3", "p0-4"}, []string{a.Sequence.Messages[0].ID, a.Sequence.Messages[1].ID})
-	require.Contains(t, ask("", result.Selection{Count: 1}).Problems[0].Text, "there is no system")
+	require.Contains(t, ask("", result.Selection{Count: 1}).Problems[0].Text.En, "there is no system")
 	for want, s := range map[string]result.Selection{
 		"between 1 and 20":        {Count: 1000},
 		"not a message ID":        {Count: 1, First: "three"},
@@ -30,7 +30,7 @@ func TestFollowRequest(t *testing.T) {
 		"duplicated or reordered": {Count: 1, First: result.FirstHarmed},
 		"sent no message":         {Count: 1, From: result.Int(99)},
 	} {
-		require.Contains(t, ask("kafka", s).Problems[0].Text, want)
+		require.Contains(t, ask("kafka", s).Problems[0].Text.En, want)
 	}
 }
 

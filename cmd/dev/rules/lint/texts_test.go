@@ -19,7 +19,6 @@ import (
 // storedPairs are the fields, by folder, that stand for a _zh key which a format already has. The list must not grow:
 // a new key holds an i18n.Text, which is {"en": ..., "zh": ...} in JSON.
 var storedPairs = map[string][]string{
-	"cmd/internal/play":    {"Problem.TextZH"},
 	"internal/auditrecord": {"eventJSON.Chinese"},
 	"result": {
 		"Biography.WhyZH", "Copy.ByZH", "Event.TextZH", "Expectation.ActualZH", "Fault.NoteZH", "Operation.AnswerZH", "Promise.WhyZH",

@@ -11,6 +11,7 @@ import (
 	"syscall/js"
 
 	"github.com/mqsim/mqsim/cmd/internal/play"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/study/practice"
 )
 
@@ -63,7 +64,7 @@ func function(do func(string) (any, error)) js.Func {
 				return string(out)
 			}
 		}
-		out, _ := json.Marshal(play.Answer{Problems: []play.Problem{{Text: err.Error()}}})
+		out, _ := json.Marshal(play.Answer{Problems: []play.Problem{{Text: i18n.ErrorText(err)}}})
 		return string(out)
 	})
 }
