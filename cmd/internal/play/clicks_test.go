@@ -14,6 +14,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/report/page"
 )
@@ -30,7 +31,7 @@ func TestEveryClick(t *testing.T) {
 
 	dir := t.TempDir()
 	require.NoError(t, os.CopyFS(dir, page.Files()))
-	require.NoError(t, os.CopyFS(filepath.Join(dir, "test"), os.DirFS("page/test")))
+	require.NoError(t, os.CopyFS(filepath.Join(dir, "test"), os.DirFS(repo.Path("report/page/test"))))
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "package.json"), []byte(`{"type": "module"}`), 0o600))
 
 	engine := New()

@@ -27,7 +27,7 @@ var (
 	printedPeriod = regexp.MustCompile(`(?m)(?:^- |; also at )(-?[\d.]+)–([\d.]+) s(?:.*; catching up takes until (\d+) s$)?`)
 	alsoAt        = regexp.MustCompile(`; also at ([\d.]+)–([\d.]+) s()`)
 	printedLength = regexp.MustCompile(`(?m)^- ([\d.]+) s more|more times, for ([\d.]+) s in all`)
-	printedFix    = regexp.MustCompile(`(?m)^- (?:Fix|random.Plan): .*→.*$`)
+	printedFix    = regexp.MustCompile(`(?m)^- (?:Fix|Plan): .*→.*$`)
 	printedLoss   = regexp.MustCompile(`(?m)^- [\d,]+ (lost|expired|skipped|corrupted|phantom|erased): (.*)$`)
 	lossInHeading = regexp.MustCompile(`(?m)^\*\*[^*]+\*\*: .*messages? (lost|expired|skipped|corrupted|erased)`)
 	triedChange   = regexp.MustCompile(`--what-if (?:'([^']+)'|(\S+))`)
@@ -216,7 +216,7 @@ func checkLosses(t *testing.T, blocks string) {
 		if kind == "expired" { // the figure lost includes them
 			figure = "(lost|expired)"
 		}
-		require.Regexp(t, `(?m)^- (Fix: none was found for [^;\n]*`+kind+`|(Fix|random.Plan): .*[:,] `+figure+`[a-z ]* [\d,]+ → )`, rest, "in\n%s", blocks)
+		require.Regexp(t, `(?m)^- (Fix: none was found for [^;\n]*`+kind+`|(Fix|Plan): .*[:,] `+figure+`[a-z ]* [\d,]+ → )`, rest, "in\n%s", blocks)
 	}
 }
 
