@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+	"sync"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/sim"
@@ -19,19 +20,58 @@ type Resolved struct {
 	table   *Table
 	version string
 	newer   string // Release.NewerThan
-	index   map[settingKey]*Setting
 	own     map[*Setting]value
 	quirks  map[string]bool
 	hosts   map[string]*Resolved
 	parent  *Resolved // asked for what own does not have
 
+	defaults map[*Setting]value // those that the table's index has parsed already
+
 	policy      Settings // of the system
 	hidesPolicy bool     // the parent is not asked for the keys of a policy
 }
 
-type settingKey struct {
-	section Section
-	name    string
+// settingIndex is what all systems of one model share. Building it takes longer than resolving a system.
+type settingIndex struct {
+	once   sync.Once
+	byName [NumSections]map[string]*Setting
+	// defaults has, for the last release of each line, the parsed defaults that depend on no other setting.
+	defaults map[string]func() map[*Setting]value
+}
+
+func (x *settingIndex) build(t *Table) {
+	for s := range x.byName {
+		x.byName[s] = map[string]*Setting{}
+	}
+
+	var independent []*Setting
+	for _, list := range [][]Setting{t.Topology, t.Settings} {
+		for i := range list {
+			set := &list[i]
+			x.byName[set.Section][set.Name] = set
+			if set.Also != "" {
+				x.byName[set.Section][set.Also] = set
+			}
+			if len(set.DefaultWith) == 0 {
+				independent = append(independent, set)
+			}
+		}
+	}
+
+	x.defaults = map[string]func() map[*Setting]value{}
+	for _, line := range t.Versions {
+		x.defaults[line.Last] = sync.OnceValue(func() map[*Setting]value { return parseDefaults(t, line.Last, independent) })
+	}
+}
+
+func parseDefaults(t *Table, version string, list []*Setting) map[*Setting]value {
+	unwritten, values := &Resolved{table: t, version: version}, map[*Setting]value{}
+	for _, set := range list {
+		if v, ok := unwritten.parseDefault(set); ok {
+			values[set] = v
+		}
+	}
+	return values
 }
 
 type value struct {
@@ -55,16 +95,12 @@ func Resolve(t *Table, sys *System) (*Resolved, []Problem) {
 	if !line.Built {
 		return nil, []Problem{Problem{Pos: sys.Pos, Path: "version"}.With(i18n.Textf("%s %s is not implemented yet", t.Model, line.Name))}
 	}
-	r := &Resolved{table: t, version: full, newer: release.NewerThan, index: map[settingKey]*Setting{}, own: map[*Setting]value{},
+	r := &Resolved{table: t, version: full, newer: release.NewerThan, own: map[*Setting]value{},
 		quirks: map[string]bool{}, hosts: map[string]*Resolved{}}
 	r.policy = sys.Sections[Policy]
-	for _, list := range [][]Setting{t.Topology, t.Settings} {
-		for i := range list {
-			r.index[settingKey{list[i].Section, list[i].Name}] = &list[i]
-			if list[i].Also != "" {
-				r.index[settingKey{list[i].Section, list[i].Also}] = &list[i]
-			}
-		}
+	t.index.once.Do(func() { t.index.build(t) })
+	if parsed := t.index.defaults[full]; parsed != nil {
+		r.defaults = parsed()
 	}
 	var problems []Problem
 	for s := Topology; s < NumSections; s++ {
@@ -99,7 +135,7 @@ func (r *Resolved) add(s Section, entries Settings, path string) []Problem {
 		out = append(out, Problem{Pos: at, Path: p, Hint: hint, Warn: warn}.With(i18n.Textf(format, args...)))
 	}
 	for _, e := range entries {
-		set := r.index[settingKey{s, e.Name}]
+		set := r.table.index.byName[s][e.Name]
 		if set == nil {
 			hint, text, idle := r.unknown(s, e.Name, e.Value, len(out) < mostHints)
 			report(e, e.Pos, idle, hint, "%s", text)
@@ -301,7 +337,7 @@ func (r *Resolved) Quirk(name string) bool {
 }
 
 func (r *Resolved) setting(s Section, name string) *Setting {
-	set := r.index[settingKey{s, name}]
+	set := r.table.index.byName[s][name]
 	if set == nil {
 		panic(fmt.Sprintf("models: %s has no setting %s/%s", r.table.Model, s, name))
 	}
@@ -332,6 +368,13 @@ func (r *Resolved) value(s Section, name string) (value, bool) {
 			return v, true
 		}
 	}
+	if v, ok := r.defaults[set]; ok {
+		return v, true
+	}
+	return r.parseDefault(set)
+}
+
+func (r *Resolved) parseDefault(set *Setting) (value, bool) {
 	if !versionIn(r.version, set.Since, set.Until) {
 		return value{}, false
 	}
@@ -341,7 +384,7 @@ func (r *Resolved) value(s Section, name string) (value, bool) {
 	}
 	text, n, err := set.Parse(text)
 	if err != nil {
-		panic(fmt.Sprintf("models: default of %s %s/%s: %v", r.table.Model, s, name, err))
+		panic(fmt.Sprintf("models: default of %s %s/%s: %v", r.table.Model, set.Section, set.Name, err))
 	}
 	return value{text, n}, true
 }
@@ -408,7 +451,7 @@ const maxSpan = sim.Time(1) << 62
 func (r *Resolved) Visit(visit func(set *Setting, text string, written bool)) {
 	for _, list := range [][]Setting{r.table.Topology, r.table.Settings} {
 		for i := range list {
-			set := r.index[settingKey{list[i].Section, list[i].Name}]
+			set := r.table.index.byName[list[i].Section][list[i].Name]
 			if v, ok := r.value(set.Section, set.Name); ok {
 				visit(set, v.text, r.IsSet(set.Section, set.Name))
 			}

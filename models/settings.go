@@ -178,6 +178,8 @@ type Table struct {
 	// Check is called with every setting resolved and says what only the model can know:
 	// combinations that the broker refuses, replicas that do not fit.
 	Check func(*System, *Resolved, []Stream) []Problem
+
+	index settingIndex // Resolve builds it
 }
 
 // Pos is a place in what the user wrote.

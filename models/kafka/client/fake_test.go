@@ -2,7 +2,6 @@ package client
 
 import (
 	"fmt"
-	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -282,12 +281,7 @@ func resolve(t testing.TB, entries ...string) *models.Resolved {
 		}
 		sys.Sections[section] = append(sys.Sections[section], models.Entry{Name: name, Value: value})
 	}
-	table := *profile.Table()
-	table.Versions = slices.Clone(table.Versions)
-	for i := range table.Versions {
-		table.Versions[i].Built = true // clients know versions whose brokers may not be built
-	}
-	r, problems := models.Resolve(&table, sys)
+	r, problems := models.Resolve(profile.Table(), sys)
 	for _, p := range problems {
 		if !p.Warn {
 			t.Fatalf("%s: %s", p.Path, p.Text.En)
