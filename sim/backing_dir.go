@@ -390,17 +390,29 @@ func (b *dirBacking) load(in *inode, off, n int64) []byte {
 
 // verify reads [off, off+n) from the real file, which must hold the given extents there.
 func (b *dirBacking) verify(in *inode, off, n int64, refs []Ref) {
-	got := b.load(in, off, n)
-	if got == nil {
+	if b.file(in) == nil {
 		return
 	}
-	for _, r := range refs {
-		rest, same := bytes.CutPrefix(got, b.d.w.Arena.Peek(r))
-		if !same {
-			b.check(b.differs(in, off, n))
-		}
-		got = rest
+
+	// A mapping is compared in place, because the recovery of a torn log reads a gibibyte at once.
+	var same bool
+	if !b.useMapping(in, off+n, func(mem []byte) { same = b.beginsWith(mem[off:], refs) }) {
+		same = b.beginsWith(b.load(in, off, n), refs)
 	}
+	if !same {
+		b.check(b.differs(in, off, n))
+	}
+}
+
+func (b *dirBacking) beginsWith(data []byte, refs []Ref) bool {
+	for _, r := range refs {
+		rest, same := bytes.CutPrefix(data, b.d.w.Arena.Peek(r))
+		if !same {
+			return false
+		}
+		data = rest
+	}
+	return true
 }
 
 func (b *dirBacking) differs(in *inode, off, n int64) error {
