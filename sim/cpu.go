@@ -2,6 +2,7 @@ package sim
 
 import (
 	"cmp"
+	"iter"
 	"math/bits"
 )
 
@@ -142,18 +143,19 @@ type LaneNamer interface {
 }
 
 // Lanes lists the lanes of the host that have been used until now.
-func (h *Host) Lanes() (out []LaneUse) {
-	for _, s := range h.services {
-		for _, use := range s.lanes {
-			if s.proc != nil && use.Lane < len(s.proc.lanes) {
-				use = s.proc.laneUse(use.Lane)
-			}
-			if use.Busy > 0 {
-				out = append(out, use)
+func (h *Host) Lanes() iter.Seq[LaneUse] {
+	return func(yield func(LaneUse) bool) {
+		for _, s := range h.services {
+			for _, use := range s.lanes {
+				if s.proc != nil && use.Lane < len(s.proc.lanes) {
+					use = s.proc.laneUse(use.Lane)
+				}
+				if use.Busy > 0 && !yield(use) {
+					return
+				}
 			}
 		}
 	}
-	return out
 }
 
 // laneUse adds this incarnation's use of a lane to that of earlier ones. Time that is booked but has not passed does not count.

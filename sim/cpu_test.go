@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -23,12 +24,12 @@ func TestBusyTimeIsTimeThatHasPassed(t *testing.T) {
 	p.Work(0, Second, 1, 0)
 	p.W.K.Run(1200 * Millisecond)
 	want := []LaneUse{{Service: p.Service, Name: "append", Busy: 1200 * Millisecond}}
-	require.Equal(t, want, p.Host.Lanes())
+	require.Equal(t, want, slices.Collect(p.Host.Lanes()))
 	require.Equal(t, 300*Millisecond, p.Host.CPUBusy())
 
 	p.Service.Kill()
 	p.W.K.Run(5 * Second)
-	require.Equal(t, want, p.Host.Lanes())
+	require.Equal(t, want, slices.Collect(p.Host.Lanes()))
 }
 
 func TestCPUSpeedScalesWorkButNotWaiting(t *testing.T) {
@@ -62,7 +63,7 @@ func TestBlockedThreadKeepsNoCore(t *testing.T) {
 	b.p.Work(1, Millisecond, 2, 0)
 	b.p.W.K.Run(Second)
 	require.Equal(t, []string{"2ms timer 2 0", "6ms timer 1 0"}, b.log)
-	require.Equal(t, 2*Millisecond, b.p.Host.Lanes()[1].Busy, "a thread that waits for a core is not idle")
+	require.Equal(t, 2*Millisecond, slices.Collect(b.p.Host.Lanes())[1].Busy, "a thread that waits for a core is not idle")
 }
 
 func TestOnlyABusyServerHasContention(t *testing.T) {

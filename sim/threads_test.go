@@ -1,6 +1,7 @@
 package sim
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -54,7 +55,7 @@ func TestLaneWaitsForWorkThatBeginsLater(t *testing.T) {
 	b.p.Work(0, Millisecond, 2, 0)
 	b.p.W.K.Run(Second)
 	require.Equal(t, []string{"6ms timer 1 0", "7ms timer 2 0"}, b.log)
-	require.Equal(t, 2*Millisecond, b.p.Host.Lanes()[0].Busy)
+	require.Equal(t, 2*Millisecond, slices.Collect(b.p.Host.Lanes())[0].Busy)
 }
 
 func TestALaneThatSharesTheCoresPassesBookedWork(t *testing.T) {

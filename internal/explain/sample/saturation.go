@@ -1,6 +1,7 @@
 package sample
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/mqsim/mqsim/internal/explain/usage"
@@ -32,7 +33,8 @@ func (s *saturation) update(w *sim.World) {
 	if s.to != nil && w.Now()-s.to.At < saturationPeriod {
 		return
 	}
-	s.from, s.to = s.to, usage.Read(w)
+	s.from, s.to = s.to, cmp.Or(s.from, &usage.Reading{})
+	s.to.Renew(w)
 	s.stale = s.from != nil
 }
 

@@ -31,7 +31,14 @@ type meterID struct {
 
 // Read reads the resources that have been used so far.
 func Read(w *sim.World) *Reading {
-	r := &Reading{At: w.Now()}
+	r := &Reading{}
+	r.Renew(w)
+	return r
+}
+
+// Renew replaces a reading with the present one, in the same memory.
+func (r *Reading) Renew(w *sim.World) {
+	r.At, r.meters = w.Now(), r.meters[:0]
 	add := func(m meter) {
 		if m.busy > 0 || m.bytes > 0 {
 			r.meters = append(r.meters, m)
@@ -48,14 +55,13 @@ func Read(w *sim.World) *Reading {
 			}
 		}
 		add(meter{meterID: meterID{host: h, kind: result.CPU}, busy: h.CPUBusy()})
-		for _, l := range h.Lanes() {
+		for l := range h.Lanes() {
 			add(meter{meterID: meterID{host: h, kind: result.Thread, service: l.Service, index: l.Lane}, name: l.Name, busy: l.Busy})
 		}
 		for _, p := range h.Pools() {
 			readPool(h, p, add)
 		}
 	}
-	return r
 }
 
 // readPool has a meter for each thread to which connections are bound, and otherwise one for the whole pool.
@@ -86,6 +92,7 @@ func (t *Total) Add(from, to *Reading) {
 	t.Span += to.At - from.At
 	if t.index == nil {
 		t.index = make(map[meterID]int, len(to.meters))
+		t.meters = make([]meter, 0, len(to.meters))
 	}
 	for _, m := range to.meters {
 		if i, ok := t.index[m.meterID]; ok {
