@@ -36,6 +36,9 @@ var (
 		`(?i:authorization)["']?[:=]`,
 	}, "|")
 
+	// Every match of embeddedValue and of mention has one of the clues, in some case.
+	clues = slices.Concat(words, endings, strings.Fields("user :// key= sig= signature= authorization"))
+
 	embeddedValue = lazyregexp.New(embedded)
 	mention       = lazyregexp.New(nameEnd + `["']?\s*[:=：]|(?m:^\s*[\w.-]*` + secretEnd + `[ \t]+\S+\s*$)|` + embedded)
 	assignment    = lazyregexp.New(`(` + nameEnd + `(?:\s*=\s*|[:：]))(?:\\?"[^"]+"|[^\s"]+)`)
@@ -61,11 +64,17 @@ func IsName(name string) bool {
 // Is reports whether the value of a setting is a credential, holds one, or stands for one.
 func Is(name, value string) bool {
 	mayEmbed := strings.ContainsAny(value, "=: \t")
-	return value == Redacted || IsName(name) || (mayEmbed && embeddedValue.MatchString(withoutProse(value)))
+	return value == Redacted || IsName(name) || (mayEmbed && hasClue(value) && embeddedValue.MatchString(withoutProse(value)))
 }
 
 // IsMentioned reports whether a text may hold a credential, also in a comment or in a line that cannot be parsed.
-func IsMentioned(text string) bool { return mention.MatchString(withoutProse(text)) }
+func IsMentioned(text string) bool { return hasClue(text) && mention.MatchString(withoutProse(text)) }
+
+// hasClue spares most texts the patterns, which take a second for each megabyte.
+func hasClue(text string) bool {
+	folded := strings.ToLower(strings.ToUpper(text)) // as (?i) does, which takes ſ for s
+	return slices.ContainsFunc(clues, func(clue string) bool { return strings.Contains(folded, clue) })
+}
 
 func withoutProse(text string) string { return prose.ReplaceAllString(text, "$1$2") }
 

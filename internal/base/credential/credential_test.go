@@ -1,6 +1,7 @@
 package credential
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -54,6 +55,16 @@ func TestACredentialWithinAValue(t *testing.T) {
 	}
 	for _, value := range []string{"ex:user:created", "password:reset", "user=7", "PLAINTEXT://a:9092,SSL://b:9093", "https://h/@shop", "first pass: a"} {
 		assert.False(t, IsAt("rabbitmq.producer.routing_key", value), value)
+	}
+}
+
+func TestEveryPatternHasAClue(t *testing.T) {
+	texts := []string{"paſſword=a", "amqp://a:b@host", "h?KEY=a", "h?a=b&Sig=c", "h?signature=a", "Authorization: a"}
+	for _, name := range slices.Concat(words, exactWords, endings) {
+		texts = append(texts, "a"+name+"=b")
+	}
+	for _, text := range texts {
+		assert.True(t, IsMentioned(text), text)
 	}
 }
 
