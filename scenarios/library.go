@@ -26,8 +26,10 @@ type Entry struct {
 func (e Entry) Load() (*Scenario, Problems) { return Load(e.File, e.Data) }
 
 // Library is the embedded library, sorted by name, published incidents included.
-func Library() []Entry {
-	out := slices.Clone(libraryEntries())
+func Library() []Entry { return cloneEntries(libraryEntries()) }
+
+func cloneEntries(entries []Entry) []Entry {
+	out := slices.Clone(entries)
 	for i := range out {
 		out[i].Data = slices.Clone(out[i].Data)
 	}
@@ -74,12 +76,15 @@ func (e Entry) Cases() []Entry {
 }
 
 // LibraryCases is Library with the cases of a scenario in its place.
-func LibraryCases() (out []Entry) {
-	for _, e := range Library() {
+func LibraryCases() []Entry { return cloneEntries(libraryCases()) }
+
+// libraryCases loads the scenarios that have cases once.
+var libraryCases = sync.OnceValue(func() (out []Entry) {
+	for _, e := range libraryEntries() {
 		out = append(out, e.Cases()...)
 	}
 	return out
-}
+})
 
 // Find is the library's scenario of that name, which may be PARENT.CASE; if there is none, hint is the nearest one.
 func Find(name string) (e Entry, hint string, ok bool) {
