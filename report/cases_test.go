@@ -119,6 +119,10 @@ func (c *explanationCase) check(t *testing.T, sc *scenarios.Scenario, systems ..
 func (c *explanationCase) search(t *testing.T, sc *scenarios.Scenario, first uint64, systems []string) (visits []*visit) {
 	try := func(seed uint64) (raced, held bool) {
 		sc.Seed = seed
+		if seed != first && c.lacksHarm(t, sc, systems) { // most cases end at their first seed
+			return false, false
+		}
+
 		v := &visit{seed: seed, file: c.run(t, sc, systems)}
 		v.facts = extractFacts(t, v.file, c.View)
 		if slices.ContainsFunc(c.Race, func(race claims.Claim) bool { return len(race.Find(v.facts)) == 0 }) {
@@ -137,6 +141,20 @@ func (c *explanationCase) search(t *testing.T, sc *scenarios.Scenario, first uin
 		claims.Search(first, testflag.Size(1, 10), try)
 	}
 	return visits
+}
+
+// lacksHarm reports whether a plain run lacks a kind of harm that the race needs, which saves the reruns of that seed.
+// They only explain a harm. If in doubt, or without reruns to save, it returns false.
+func (c *explanationCase) lacksHarm(t *testing.T, sc *scenarios.Scenario, systems []string) bool {
+	hasReruns := c.Reruns || c.Fix || c.View == "report"
+	i := slices.IndexFunc(c.Race, func(race claims.Claim) bool { return len(race) == 1 && race["harm"] != nil })
+	if !hasReruns || i < 0 || c.OtherSeeds != 0 {
+		return false
+	}
+
+	f, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{sc}, Systems: systems, Plain: true})
+	require.NoError(t, err)
+	return len(c.Race[i].Find(extractFacts(t, f, "result"))) == 0
 }
 
 // views has the options that render each value of x-view. The view "result" is not rendered.
