@@ -79,18 +79,25 @@ func TestDeclaredQueuesOfAnAuditAreCompared(t *testing.T) {
 // The release printed these lines for a deleted queue, a file that it did not read, a setting of one case and a lost volume.
 func TestLinesWithPathsStayAccepted(t *testing.T) {
 	dir := stageChange(t, old+ninth+"against")
-	requireCode := func(want int, lines []string) {
+	requireCode := func(want int, paths string, lines []string) string {
 		require.NoError(t, os.WriteFile(dir+"/mqsim-accepted.txt", []byte(strings.Join(lines, "")), 0o600))
-		out, code := mqsimIn(t, dir, "compare -q --rate 1 --fail-on-incomplete --against HEAD dev prod/rabbitmq scenarios test")
+		out, code := mqsimIn(t, dir, "compare -q --rate 1 --fail-on-incomplete --against HEAD "+paths)
 		require.Equal(t, want, code, "%s\n%s", lines, out)
+		return out
 	}
 
 	lines := slices.Collect(strings.Lines(string(read(t, ninth+"accepted.txt"))))
 	require.Len(t, lines, 4)
-	requireCode(0, lines)
+	const others = "prod/rabbitmq scenarios test"
+	requireCode(0, "dev "+others, lines)
 
-	for i := range lines {
-		requireCode(1, slices.Concat(lines[:i], lines[i+1:]))
+	for i, line := range lines {
+		paths := others
+		if strings.HasPrefix(line, "./dev ") { // its rates take most of the time, so only its own line compares it again
+			paths = "dev " + others
+		}
+		out := requireCode(1, paths, slices.Concat(lines[:i], lines[i+1:]))
+		require.Equal(t, 1, strings.Count(out, "(--accept): "), "the other lines still count\n%s", out)
 	}
 }
 
