@@ -315,7 +315,7 @@ func storeResults(t *testing.T, path string, f *result.File) {
 // crossAudits has real files. TestEveryOutputTellsEveryObjection plants each kind of problem in an audit, and requires a failure in JUnit.
 func crossAudits(t *testing.T) {
 	for name, c := range map[string]struct{ file, text, flags, finding string }{
-		"broken": {"server.properties", "process.roles=broker,controller\nmin.insync.replicas=4\n", "--nodes 3 --version 3.6", "does not work"},
+		"broken": {"server.properties", "process.roles=broker,controller\nmin.insync.replicas=4\n", "--nodes 1 --version 3.6", "does not work"},
 		"loss":   {"compose.yml", withoutVolume, "", "no volume"},
 	} {
 		t.Run(name, func(t *testing.T) {
