@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim"
+	_ "github.com/mqsim/mqsim/internal/testutil/testflag" // it makes the garbage collector run less often
 	"github.com/mqsim/mqsim/mqsimtest"
 	"github.com/mqsim/mqsim/serve"
 )

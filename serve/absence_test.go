@@ -10,6 +10,7 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"github.com/mqsim/mqsim"
+	_ "github.com/mqsim/mqsim/internal/testutil/testflag" // it makes the garbage collector run less often
 	"github.com/mqsim/mqsim/result"
 )
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	_ "github.com/mqsim/mqsim/internal/testutil/testflag" // it makes the garbage collector run less often
 	"github.com/mqsim/mqsim/serve"
 )
 

@@ -16,6 +16,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/verify/realrun"
 	"github.com/mqsim/mqsim/cmd/internal/verify/sandbox"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	_ "github.com/mqsim/mqsim/internal/testutil/testflag" // it makes the garbage collector run less often
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"

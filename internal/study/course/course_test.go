@@ -15,6 +15,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/study"
 	"github.com/mqsim/mqsim/internal/study/course"
+	_ "github.com/mqsim/mqsim/internal/testutil/testflag" // it makes the garbage collector run less often
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"

@@ -6,6 +6,8 @@ import (
 
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/txtar"
+
+	_ "github.com/mqsim/mqsim/internal/testutil/testflag" // it makes the garbage collector run less often
 )
 
 func TestOnlyTestsThatReachTheSwitchAreListed(t *testing.T) {
