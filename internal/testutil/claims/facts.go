@@ -6,7 +6,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/internal/explain/timeline"
+	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -117,6 +119,7 @@ func (x *extractor) addIncident(in *result.Incident, entries []string) {
 		"count": format(in.Messages), "failed": format(in.Failed), "trickle": format(in.Trickle), "times": format(max(1, in.Repeats)),
 		"open": format(in.Open), "uneven": format(in.Uneven), "diverted": format(in.Diverted), "quiet": format(in.Quiet > 0),
 		"head-of-line": format(!in.HeadOfLine.IsZero()), "wait": format(in.LongestWait), "entry": entries,
+		"unexplained": format(!isExplained(in.From, in.To, in.Reasons)),
 	}
 	f["needs"], f["remains"] = x.listNeeds(in.Needs)
 	x.add(f)
@@ -187,6 +190,20 @@ func (x *extractor) addOutage(o *result.Outage) {
 	// Only a pause has reasons of its own.
 	period["side"], period["kind"] = []string{o.Kind}, []string{paused}
 	x.addReasons(period, o.Reasons)
+	if len(o.Reasons) > 0 {
+		x.add(period, Fact{"unexplained": format(!isExplained(o.From, o.To, o.Reasons))})
+	}
+}
+
+// isExplained reports whether known reasons cover a period, apart from gaps that are shorter than the time between two samples.
+func isExplained(from, to result.Number, reasons []result.Reason) bool {
+	tolerance := result.Seconds(sample.Resolution)
+	for _, why := range reasons {
+		if why.Blocker != string(blocker.Unknown) && why.From <= from+tolerance {
+			from = max(from, why.To)
+		}
+	}
+	return to <= from+tolerance
 }
 
 func (x *extractor) addEvents(story []result.Moment) {

@@ -23,9 +23,9 @@ const reasonKeys = " rule blocker host setting unexpired for fault until text na
 // shapes has the keys of each kind of fact, beside system.
 var shapes = []string{
 	"side kind entry from to length wait partition partitions client count failed trickle times" +
-		" open uneven diverted quiet head-of-line needs remains" + reasonKeys,
+		" open uneven diverted quiet head-of-line unexplained needs remains" + reasonKeys,
 	"harm count from to partition client status cause by expired needs" + reasonKeys,
-	"outage scope open from to length part host setting for",
+	"outage scope open from to length",
 	"event host at text names",
 	"fix setting after",
 	"metric value",
@@ -34,7 +34,7 @@ var shapes = []string{
 
 var (
 	numericKeys = strings.Fields("from to length wait partitions count failed trickle times remains for at after value")
-	booleanKeys = strings.Fields("open uneven diverted quiet head-of-line unexpired expired")
+	booleanKeys = strings.Fields("open uneven diverted quiet head-of-line unexplained unexpired expired")
 )
 
 // Vocabulary has, for each key, the values that exist in a scenario.

@@ -10,4 +10,4 @@ x-view: result
 x-must:
   - {side: write, rule: common.network-partition, host: broker-1}
 x-must-not:
-  - {part: unexplained}
+  - {unexplained: true}

@@ -15,4 +15,4 @@ x-must:
   - {side: write, until: "until broker-1 unfreezes"}
   - {event: noticed, host: broker-1, names: ZooKeeper, at: 17..26}
 x-must-not:
-  - {part: unexplained}
+  - {unexplained: true}

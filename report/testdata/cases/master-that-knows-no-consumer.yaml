@@ -11,4 +11,4 @@ x-must:
   - {side: read, rule: rocketmq.subscription-unknown, setting: consumer.heartbeatBrokerInterval=30000}
   - {text: "subscriptions only from their heartbeats"}
 x-must-not:
-  - {part: unexplained}
+  - {unexplained: true}

@@ -13,8 +13,8 @@ x-must:
   - {system: kafka-classic, side: read, rule: kafka.member-session, setting: consumer.session.timeout.ms=45000}
   - {system: kafka, side: read, rule: kafka.member-session, for: 40..46}
 x-must-not:
-  - {system: kafka, part: unexplained}
-  - {system: kafka-classic, part: unexplained}
+  - {system: kafka, unexplained: true}
+  - {system: kafka-classic, unexplained: true}
   - {system: kafka, setting: consumer.session.timeout.ms}
   - {system: kafka, setting: consumer.heartbeat.interval.ms}
   - {system: kafka-classic, setting: broker.group.consumer.session.timeout.ms}

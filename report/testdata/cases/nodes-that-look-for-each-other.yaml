@@ -17,5 +17,5 @@ x-must:
   - {system: rabbitmq-khepri, side: write, rule: rabbitmq.nodes-reconnecting, host: [n2, n1]}
   - {system: rabbitmq-pauses, side: write, rule: rabbitmq.pause-minority, host: n1}
 x-must-not:
-  - {system: rabbitmq-khepri, part: unexplained}
-  - {system: rabbitmq-pauses, part: unexplained}
+  - {system: rabbitmq-khepri, unexplained: true}
+  - {system: rabbitmq-pauses, unexplained: true}

@@ -14,4 +14,4 @@ x-must:
   - {side: write, rule: kafka.leader-not-fenced, setting: broker.broker.session.timeout.ms}
   - {side: write, rule: kafka.stale-metadata, host: producer-0, setting: producer.reconnect.backoff.ms=3000}
 x-must-not:
-  - {part: unexplained}
+  - {unexplained: true}

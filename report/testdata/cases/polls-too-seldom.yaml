@@ -14,4 +14,4 @@ x-view: result
 x-must:
   - {side: read, rule: kafka.poll-interval, host: consumer-0, setting: consumer.max.poll.interval.ms=10000}
 x-must-not:
-  - {part: unexplained}
+  - {unexplained: true}

@@ -12,4 +12,4 @@ x-must:
   - {system: rocketmq-controller, side: write, rule: rocketmq.master-heartbeat, host: broker-a-0, setting: broker.controllerHeartBeatTimeoutMills=10000}
   - {system: rocketmq-dledger, side: write, rule: rocketmq.dledger-electing, for: 4..12}
 x-must-not:
-  - {system: rocketmq-controller, part: unexplained}
+  - {system: rocketmq-controller, unexplained: true}

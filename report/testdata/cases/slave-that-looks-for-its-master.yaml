@@ -10,4 +10,4 @@ x-view: result
 x-must:
   - {side: write, rule: rocketmq.master-address-unknown, host: broker-a-1, names: registerNameServerPeriod=30000}
 x-must-not:
-  - {part: unexplained}
+  - {unexplained: true}

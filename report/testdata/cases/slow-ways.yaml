@@ -17,4 +17,4 @@ x-must:
   - {side: write, rule: common.bandwidth-limit, host: [broker-1, broker-3]}
   - {side: write, rule: common.disk-slow, host: broker-1}
 x-must-not:
-  - {part: unexplained}
+  - {unexplained: true}
