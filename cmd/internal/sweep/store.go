@@ -156,7 +156,7 @@ func (s *Store) read(from io.Reader) error {
 		if err != nil && !errors.Is(err, io.EOF) {
 			return err
 		}
-		text := bytes.Trim(row, "\x00\r\n\t ") // a crash leaves zeros
+		text := bytes.Trim(row, "\x00\ufeff\r\n\t ") // a crash leaves zeros, and joined files keep their byte-order marks
 		known, problem := s.parse(text)
 		switch {
 		case problem != nil:

@@ -398,3 +398,25 @@ func TestTablesOfASummary(t *testing.T) {
 	require.NoError(t, s.Write(&b, "markdown", "en"))
 	require.Contains(t, b.String(), "\n| kafka\\|x |    2 |           0 |            0 |")
 }
+
+// A header that a mark hid would let the runs of another sweep count under the first one.
+func TestJoinedFilesKeepTheirHeaders(t *testing.T) {
+	join := func(whats ...string) (*Store, error) {
+		var joined []byte
+		for _, what := range whats {
+			header, err := json.Marshal(headerOf(what))
+			require.NoError(t, err)
+			joined = fmt.Appendf(joined, "\ufeff%s\r\n", header)
+		}
+		path := filepath.Join(t.TempDir(), "joined.jsonl")
+		require.NoError(t, os.WriteFile(path, joined, 0o600))
+		return Read(path)
+	}
+
+	same, err := join("a: seeds 1..2", "a: seeds 3..4")
+	require.NoError(t, err)
+	require.Zero(t, same.Damaged)
+
+	_, err = join("a: seeds 1..2", "b: seeds 3..4")
+	require.ErrorContains(t, err, "different sweeps")
+}
