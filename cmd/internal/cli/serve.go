@@ -186,6 +186,9 @@ func (a *app) serve(ctx context.Context, args []string, o *serveOptions) error {
 	opt := a.sessionOptions(o)
 	opt.Clusters, opt.Files = clusters, files
 	opt.Printer = &sessionPrinter{a: a, o: o, to: to}
+	if o.runs > 0 {
+		a.orderly.Store(true) // each run ends with the context, also before its cluster has started
+	}
 	if !signal.Ignored(syscall.SIGHUP) { // a closed terminal ends the session as Ctrl-C does
 		var stop context.CancelFunc
 		ctx, stop = signal.NotifyContext(ctx, syscall.SIGHUP)
