@@ -13,6 +13,9 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/limits"
 )
 
+// No fixed GOGC does as well as this pacing. 'run comparison' takes 20 to 25 CPU seconds and 0.85 GiB with it, the same time and
+// 1.4 GiB with GOGC=200, and 31 seconds in the same memory with GOGC=50. Huge pages save a sixth of a short run's time.
+
 const (
 	// gcPercent is the most by which the heap grows between collections. It is high because a run keeps nearly everything that
 	// it allocates until its end, so collecting often finds little. More saves no time: what is not marked costs page faults instead.
