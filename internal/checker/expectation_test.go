@@ -130,7 +130,7 @@ func TestMeasuredMetrics(t *testing.T) {
 	var r result.Result
 	j.Fill(&r)
 	for _, m := range catalogue {
-		if m.parts == statusParts || m.Model && !m.Phased {
+		if m.parts == statusParts || (m.Model && !m.Phased) {
 			continue
 		}
 		if _, ok := r.Metrics[m.Name]; !ok {
