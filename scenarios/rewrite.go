@@ -35,7 +35,7 @@ func Rewrite(file string, data []byte, c Changes) (text []byte, problems Problem
 	if len(problems) > 0 {
 		return nil, problems
 	}
-	root, err := decodeDocuments(withoutVersion(replaceInvalid(textfile.Decode(data))))
+	root, err := decodeDocuments(withoutVersion(textfile.ReplaceInvalid(textfile.Decode(data))))
 	if err != nil {
 		return nil, Problems{{File: file, Line: 1, Col: 1, Text: i18n.Raw(err.Error())}}
 	}

@@ -191,7 +191,7 @@ func load(file string, data []byte, wanted []string, seen func(path string, keys
 // parse adds a file to the sources and returns its tree, or nil.
 func (s *Scenario) parse(file string, data []byte) (root *node, problems Problems) {
 	text := textfile.Decode(data)
-	s.sources = append(s.sources, newSource(result.Plain(file), replaceInvalid(text)))
+	s.sources = append(s.sources, newSource(result.Plain(file), textfile.ReplaceInvalid(text)))
 	root = parseYAML(len(s.sources)-1, text, func(at models.Pos, path string, text i18n.Text) {
 		problems = append(problems, place(s.sources, at, path, "", text))
 	})

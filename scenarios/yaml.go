@@ -103,7 +103,7 @@ func parseYAML(src int, data []byte, report func(at models.Pos, path string, tex
 		report(first, "", i18n.Textf("the file has %d bytes; the limit for a scenario is 1 MiB", len(data)))
 		return nil
 	}
-	source := withoutVersion(replaceInvalid(data))
+	source := withoutVersion(textfile.ReplaceInvalid(data))
 	doc, err := decodeDocuments(source)
 	var second *secondDocument
 	switch {
@@ -137,10 +137,7 @@ func parseYAML(src int, data []byte, report func(at models.Pos, path string, tex
 	return root
 }
 
-// replaceInvalid replaces the bytes that are not UTF-8, which the library refuses even in a comment.
-func replaceInvalid(text []byte) []byte { return bytes.ToValidUTF8(text, []byte("\ufffd")) }
-
-// findInvalidValue finds the first byte that is not UTF-8 in a key or a value. text is the document before replaceInvalid.
+// findInvalidValue finds the first byte that is not UTF-8 in a key or a value. text is the document before textfile.ReplaceInvalid.
 func findInvalidValue(n *yaml.Node, text []byte) (at models.Pos, found bool) {
 	if utf8.Valid(text) {
 		return at, false

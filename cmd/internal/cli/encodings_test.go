@@ -21,6 +21,8 @@ import (
 const (
 	inGBK    = "\xc8\xfd\xb8\xf6\xb8\xb1\xb1\xbe" // 三个副本
 	inLatin1 = "gr\xf6\xdfer"                     // größer
+	// 重新啟動 and 达靠 in GBK, in which UTF-8 finds a control character and a noncharacter, and a line break.
+	byChance = "\xd6\xd8\xd0\xc2\x86\xa2\x84\xd3 \xb4\xef\xbf\xbf \xc2\x85 x"
 )
 
 // fileKind is a kind of file that users bring.
@@ -153,6 +155,7 @@ func waysToSave(t *testing.T, text string) map[string]string {
 	if strings.Contains(text, "COMMENT") {
 		ways["a comment in GBK"] = strings.ReplaceAll(windows, "COMMENT", inGBK)
 		ways["a comment in Latin-1"] = strings.ReplaceAll(text, "COMMENT", inLatin1)
+		ways["a comment that is partly UTF-8"] = strings.ReplaceAll(text, "COMMENT", byChance)
 		ways["a mark, and a comment in GBK"] = "\ufeff" + ways["a comment in GBK"]
 	}
 	if !utf8.ValidString(text) {

@@ -7,6 +7,7 @@ package textfile
 import (
 	"bytes"
 	"io"
+	"strconv"
 	"unicode/utf8"
 
 	"golang.org/x/text/encoding/unicode"
@@ -28,6 +29,20 @@ func Decode(data []byte) []byte {
 
 // NewReader is Decode for a file that is too large to hold.
 func NewReader(file io.Reader) io.Reader { return transform.NewReader(file, decoder()) }
+
+// ReplaceInvalid returns a text in valid UTF-8, for a parser that refuses other bytes even in a comment. Such bytes can also
+// spell a control character or a line break by chance, so a text that has any keeps only ASCII and what can be printed.
+func ReplaceInvalid(text []byte) []byte {
+	if utf8.Valid(text) {
+		return text
+	}
+	return bytes.Map(func(r rune) rune {
+		if r < utf8.RuneSelf || strconv.IsGraphic(r) {
+			return r
+		}
+		return utf8.RuneError
+	}, text)
+}
 
 // CheckUTF8 refuses a text of a format without comments, such as JSON, at its first byte that is not UTF-8. A parser
 // would replace such bytes, and so make one name of two.

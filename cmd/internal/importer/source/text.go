@@ -13,11 +13,10 @@ var errNoText = i18n.Errorf("is not a text file")
 
 // DecodeText returns the text of a file in valid UTF-8, with \n for the line ends of any system.
 func DecodeText(data []byte) (string, error) {
-	text := string(textfile.Decode(data))
+	text := string(textfile.ReplaceInvalid(textfile.Decode(data)))
 	if strings.IndexByte(text, 0) >= 0 {
 		return "", errNoText
 	}
-	text = strings.ToValidUTF8(text, string(utf8.RuneError))
 	return strings.ReplaceAll(strings.ReplaceAll(text, "\r\n", "\n"), "\r", "\n"), nil
 }
 
