@@ -58,8 +58,6 @@ type MatrixRow struct {
 
 // MatrixCell has the details of one system in one case, from its worst seed.
 type MatrixCell struct {
-	// Figures has the downtime of writes and that of reads, or else the one figure of its case. It is meant for programs.
-	Figures []string `json:"figures"`
 	// Range has the figures of all seeds, as the case's own report does.
 	Range  string   `json:"range,omitempty"`
 	Causes []string `json:"causes,omitempty"`

@@ -69,7 +69,6 @@ func (o *outcome) findFailure() *result.Result {
 
 func (t *table) composeCell(o *outcome) *MatrixCell {
 	c := &MatrixCell{Seed: o.seeds[selectTable(t.s.Case.Show)]}
-	t.encodeCell(c, o)
 	if len(o.everySeed) == 0 {
 		return c
 	}

@@ -82,10 +82,11 @@ func TestCasesArePrintedAsAMatrix(t *testing.T) {
 	})
 
 	t.Run("a cell has the figure of its own report", func(t *testing.T) {
-		cell := Matrices(f, "en")[0].Rows[1].Cells[1]
+		m := Matrices(f, "en")[0]
+		cell := m.Rows[1].Cells[1]
 		own := &result.File{Scenarios: f.Scenarios, Results: f.Results[3:4]}
 		worst := collect(own.Results[0].WithOtherSeeds(), metricOf("writes_stopped")).max
-		require.Equal(t, worst.Fixed(0), strings.Fields(cell.Figures[0])[0])
+		require.Equal(t, worst.Fixed(0), strings.Fields(m.Tables[0].Entries[1][1].Text)[0])
 		require.Contains(t, oneLine(render(t, "table", own, Options{})), regexp.MustCompile(`writes [^(]*s`).FindAllString(cell.Range, 1)[0])
 		require.Contains(t, cell.Causes[0], "majority")
 	})
@@ -150,7 +151,6 @@ cases:
 	require.Regexp(t, `^((\d+ / )?\d+ s( \| |$)){5}`, rows[0], "it fails over, whenever the fault ends")
 	require.Regexp(t, `^\d+ s( \| writes stuck){3} \| over \d+ s$`, rows[1], "consumers of the slave are only idle")
 	require.Regexp(t, `^[0-2] / \d+ s( \| [0-2] s / stuck){3} \| [0-2] / over \d+ s$`, rows[2], "nobody can read a queue without its node")
-	require.Equal(t, []string{"(until repair)", "(until repair)"}, m.Rows[2].Cells[1].Figures)
 	require.Regexp(t, `^\d+ / 3\d s$`, m.Tables[0].Entries[0][2].Text, "all wait for the election, and one for its request timeout")
 	require.Equal(t, "3+3", m.Rows[0].Servers)
 }
