@@ -32,7 +32,7 @@ type jobCase struct {
 }
 
 // releasedJob is the former job for deployments, from docs/ci.
-const releasedJob = "../../internal/cli/testdata/jobs-280b79d5/github-audit.yml"
+const releasedJob = "../../cmd/internal/cli/testdata/jobs-280b79d5/github-audit.yml"
 
 var histories = map[string]string{"rates.json": `rabbitmq / healthy / sustainable_throughput`, "failures.json": `rabbitmq / dies / write_downtime`}
 
