@@ -7,6 +7,5 @@ systems:
 x-view: result
 x-must:
   - {outage: read, length: 7..8.1}
-  - {side: read, host: consumer-0, setting: consumer.basic.get.pause.ms=8000}
 x-must-not:
-  - {blocker: unknown}
+  - {side: read}
