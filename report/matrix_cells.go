@@ -45,16 +45,6 @@ func (o *outcome) has(kind result.ObjectionKind) bool {
 	return slices.ContainsFunc(o.objections, func(x objection) bool { return x.Kind == kind })
 }
 
-// findLoss returns the first objection that messages are missing or wrong for their consumers, or nil.
-func (o *outcome) findLoss() *objection {
-	for i, x := range o.objections {
-		if figure := impact.FindGround(x.Kind).Figure; figure.Harm != "" && figure.Rank == impact.RankLoss {
-			return &o.objections[i]
-		}
-	}
-	return nil
-}
-
 func (o *outcome) hasInvalidRun() bool {
 	return len(o.valid()) < len(o.runs) || len(o.runs[0].InvalidSeeds()) > 0
 }

@@ -13,7 +13,8 @@ import (
 func TestDrawnSchedulesLoad(t *testing.T) {
 	count := testflag.Size(30, 150)
 	for _, d := range []Drawing{{Model: "kafka"}, {Model: "rocketmq"}, {Model: "rabbitmq"}, {Model: "kafka", Sets: []string{"kafka.version=2.4"}},
-		{Model: "kafka", Sets: []string{"kafka.version=4.1"}}, {Model: "rocketmq", Sets: []string{"rocketmq.version=4.3"}}, {Model: "rabbitmq", Sets: []string{"rabbitmq.version=3.3"}},
+		{Model: "kafka", Sets: []string{"kafka.version=4.1"}}, {Model: "rocketmq", Sets: []string{"rocketmq.version=4.3"}},
+		{Model: "rabbitmq", Sets: []string{"rabbitmq.version=3.3"}},
 		{Model: "kafka", Faults: Actions(), Unbounded: true}, {Model: "rocketmq", Faults: Actions()}, {Model: "rabbitmq", Faults: Actions()}} {
 		seen := map[string]bool{}
 		for seed := range uint64(count) {

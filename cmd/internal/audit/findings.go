@@ -74,15 +74,6 @@ func insertBySeverity(list []auditrecord.Finding, f auditrecord.Finding) []audit
 	return slices.Insert(list, at, f)
 }
 
-// appendNew appends a value unless it is zero or in the list already.
-func appendNew[T comparable](list []T, v T) []T {
-	var zero T
-	if v == zero || slices.Contains(list, v) {
-		return list
-	}
-	return append(list, v)
-}
-
 func addNote(f *auditrecord.Finding, note result.Text) {
 	f.Note = sentences(f.Note, note)
 }

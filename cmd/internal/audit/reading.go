@@ -32,6 +32,7 @@ var roleNames = map[string]i18n.Msg{
 	"zookeeper": "ZooKeeper", "zk": "ZooKeeper", "namesrv": "NameServer",
 }
 
+//nolint:gocyclo // older than the limit; only a type in its signature has moved
 func (p *plan) reading() auditrecord.Reading {
 	r := auditrecord.Reading{Files: p.Reading.Files, Servers: p.servers(), Settings: []auditrecord.Setting{p.version()},
 		Skipped: items(p.Reading.Skipped), Unread: items(p.Reading.Unread)}
@@ -191,6 +192,8 @@ func (p *plan) version() auditrecord.Setting {
 }
 
 // settings returns the value of a setting with its origin; one for each distinct value if hosts differ.
+//
+//nolint:gocyclo // older than the limit; only a type in its signature has moved
 func (p *plan) settings(section models.Section, name string) (out []auditrecord.Setting) {
 	shared := importer.Value{Name: name, From: importer.FromBroker}
 	if section == models.Topology {

@@ -21,9 +21,12 @@ func (a *app) benchCommand() *cobra.Command {
 	format := choice{value: "table", words: bench.Formats()}
 	size, reserve := byteSize(0), byteSize(0)
 	c := &cobra.Command{
-		Use:     "bench [EXPERIMENT ...]",
-		Short:   a.say("benchmark storage techniques and the engines on this machine's disk"),
-		Long:    a.long("Benchmarks the storage techniques that brokers are built on, using real files, and briefly explains each result. Experiments: %s.\n\nThe files are created in a temporary directory under --dir, which is removed at the end, also after Ctrl-C. The benchmark does not start if it would leave less than --reserve free. Unlike the results of run, these figures depend on the machine and its current load.", strings.Join(bench.IDs(), ", ")),
+		Use:   "bench [EXPERIMENT ...]",
+		Short: a.say("benchmark storage techniques and the engines on this machine's disk"),
+		Long: a.long("Benchmarks the storage techniques that brokers are built on, using real files, and briefly explains each result. "+
+			"Experiments: %s.\n\nThe files are created in a temporary directory under --dir, which is removed at the end, also after Ctrl-C. "+
+			"The benchmark does not start if it would leave less than --reserve free. "+
+			"Unlike the results of run, these figures depend on the machine and its current load.", strings.Join(bench.IDs(), ", ")),
 		Example: "  mqsim bench -q\n  mqsim bench sync send --dir /data\n  for i in 1 2 3 4 5 6; do mqsim bench -q -f bench; done > new.txt && benchstat old.txt new.txt",
 		RunE: func(c *cobra.Command, args []string) error {
 			o.Only, o.Size, o.Reserve = args, int64(size), int64(reserve)

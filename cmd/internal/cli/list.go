@@ -31,7 +31,7 @@ func (a *app) listCommand() *cobra.Command {
 			case markdown && !claims:
 				return usage("--markdown requires --claims")
 			case markdown:
-				fmt.Fprint(a.out, study.Notes())
+				_, _ = fmt.Fprint(a.out, study.Notes()) // standardOutput keeps the error
 				return nil
 			case claims:
 				a.claims()

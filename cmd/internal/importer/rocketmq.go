@@ -173,7 +173,8 @@ func (r *clusterReader) isLoneFile(groups []*group.RocketGroup, mode string, lea
 }
 
 // rocketCoordinators counts name servers and controllers, and finds those that share a machine with a broker.
-func (r *clusterReader) rocketCoordinators(c *Cluster, groups []*group.RocketGroup, all source.Items, namesrvs, controllers []*deployment.Machine, mode string) {
+func (r *clusterReader) rocketCoordinators(c *Cluster, groups []*group.RocketGroup, all source.Items,
+	namesrvs, controllers []*deployment.Machine, mode string) {
 	addresses := all.Find("namesrvAddr")
 	for _, g := range groups {
 		for _, m := range g.Members {

@@ -56,7 +56,8 @@ func listenerTLS(m *deployment.Machine) deployment.TLS {
 	}
 	plain := func(l deployment.Listener) bool { return !encrypts(cmp.Or(protocols[l.Name], l.Name)) }
 	between := deployment.Listener{Name: m.InterBrokerName()}
-	listeners := slices.DeleteFunc(deployment.ListenersOf(cmp.Or(m.Items.Get("advertised.listeners"), m.Items.Get("listeners"))), func(l deployment.Listener) bool {
+	written := cmp.Or(m.Items.Get("advertised.listeners"), m.Items.Get("listeners"))
+	listeners := slices.DeleteFunc(deployment.ListenersOf(written), func(l deployment.Listener) bool {
 		return slices.Contains(m.ControllerListeners(), l.Name)
 	})
 	if len(listeners) > 1 {

@@ -119,7 +119,8 @@ func contradictsVersion(written source.Items, t *models.Table, v product.Version
 }
 
 // assumeVersion gives a cluster without a known version the one that fits its settings best.
-func (r *clusterReader) assumeVersion(c *Cluster, machines []*deployment.Machine, written source.Items, allowed func(*models.VersionLine) bool, v product.Version) {
+func (r *clusterReader) assumeVersion(c *Cluster, machines []*deployment.Machine, written source.Items,
+	allowed func(*models.VersionLine) bool, v product.Version) {
 	t := product.Tables()[c.Model]
 	line := r.fitting(c.Model, written, allowed, v)
 	c.Version, c.full = Value{Name: "version", Value: line.Name, From: Assumed, Why: i18n.T("assumed; use --version to change it")}, line.Last

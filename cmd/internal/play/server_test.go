@@ -65,12 +65,13 @@ func TestServerIsForItsPageOnly(t *testing.T) {
 	base := "http://127.0.0.1:" + s.Port
 	plain := &http.Client{}
 	for why, r := range map[string]*http.Request{
-		"no token":               request(t, "GET", base+"/", ""),
-		"a wrong one":            request(t, "GET", base+"/?token=x", ""),
-		"no token for a file":    request(t, "GET", base+"/main.js", ""),
-		"a name bound to it":     request(t, "GET", base+"/catalogue", "", "Host", "evil.example:"+s.Port, localserver.TokenHeader, s.Token),
-		"another port":           request(t, "GET", base+"/catalogue", "", "Host", "127.0.0.1:1", localserver.TokenHeader, s.Token),
-		"another site":           request(t, "POST", base+"/play", "{}", "Origin", "http://evil.example", localserver.TokenHeader, s.Token, "Content-Type", "application/json"),
+		"no token":            request(t, "GET", base+"/", ""),
+		"a wrong one":         request(t, "GET", base+"/?token=x", ""),
+		"no token for a file": request(t, "GET", base+"/main.js", ""),
+		"a name bound to it":  request(t, "GET", base+"/catalogue", "", "Host", "evil.example:"+s.Port, localserver.TokenHeader, s.Token),
+		"another port":        request(t, "GET", base+"/catalogue", "", "Host", "127.0.0.1:1", localserver.TokenHeader, s.Token),
+		"another site": request(t, "POST", base+"/play", "{}", "Origin", "http://evil.example",
+			localserver.TokenHeader, s.Token, "Content-Type", "application/json"),
 		"a sandboxed page":       request(t, "POST", base+"/play", "{}", "Origin", "null", localserver.TokenHeader, s.Token, "Content-Type", "application/json"),
 		"the learner's state":    request(t, "GET", base+"/state", ""),
 		"a change of it":         request(t, "POST", base+"/remember", "{}", "Content-Type", "application/json"),
@@ -168,7 +169,8 @@ func TestNewerRequestEndsOlder(t *testing.T) {
 	s := serve(t)
 	long := `{"v": 1, "scenario": "free-kafka", "edits": [{"set": {"key": "duration", "value": "30m"}}, {"set": {"key": "workload.producerRate", "value": 1000}}, {"set": {"key": "workload.messageSize", "value": "100B"}}]}`
 	ask := func(page, body string) (int, string) {
-		code, text, _ := get(t, &http.Client{}, request(t, "POST", "http://127.0.0.1:"+s.Port+"/play", body, localserver.TokenHeader, s.Token, "Content-Type", "application/json", pageHeader, page))
+		code, text, _ := get(t, &http.Client{}, request(t, "POST", "http://127.0.0.1:"+s.Port+"/play", body,
+			localserver.TokenHeader, s.Token, "Content-Type", "application/json", pageHeader, page))
 		return code, text
 	}
 	older := make(chan int)

@@ -72,7 +72,8 @@ func (s *Explainer) pathOf(e *checker.Ending) (path []wait.Stretch) {
 func (s *Explainer) stretch(t criticalpath.Stretch) wait.Stretch {
 	timer := settingName(t.Setting)
 	s.resolveSetting(&t.Part, t.Subjects)
-	if t.End == criticalpath.Start && !s.happens("process-ready", t.Host, timeOf(t.To)-sample.Resolution, timeOf(t.To)) { // the path leaves the server before it is up
+	if t.End == criticalpath.Start && !s.happens("process-ready", t.Host, timeOf(t.To)-sample.Resolution, timeOf(t.To)) {
+		// the path leaves the server before it is up
 		t.Worded = s.happens("host-up", t.Host, timeOf(t.From), timeOf(t.To))
 		if t.Worded {
 			t.Text = i18n.Textf("until the machine of %s had booted", t.Host)

@@ -128,7 +128,7 @@ func (s share) canJoin(o share) bool {
 
 func (s *share) join(o share) {
 	s.parts = slices.Concat(s.parts, o.parts)
-	s.size = s.size+o.size
+	s.size += o.size
 	s.groups = sliceutil.AppendNew(slices.Clip(s.groups), o.groups...)
 	s.overlaps = s.overlaps || o.overlaps
 }

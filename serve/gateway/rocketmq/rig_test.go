@@ -50,7 +50,8 @@ func newRig(t testing.TB, version string, groups int) *rig {
 	live, err := runner.OpenLive(runner.LiveOptions{Scenario: sc, System: "rocketmq", Seed: 1, Bare: true, Again: func(*runner.Live) error { return nil }})
 	require.NoError(t, err)
 	r := &rig{t: t, live: live, seen: map[uint32][]*command{}, gone: map[uint32]bool{}}
-	r.g = New(live.World(), live.Cluster().(*model.Cluster), gateway.Options{Settings: map[string]string{"broker.enablePropertyFilter": "true"}, Log: func(line string) { r.said = append(r.said, line) }}, r)
+	r.g = New(live.World(), live.Cluster().(*model.Cluster), gateway.Options{Settings: map[string]string{"broker.enablePropertyFilter": "true"},
+		Log: func(line string) { r.said = append(r.said, line) }}, r)
 	var at []gateway.Address
 	for i := range r.g.Doors() {
 		at = append(at, gateway.Address{Host: "127.0.0.1", Port: int32(9876 + i)})

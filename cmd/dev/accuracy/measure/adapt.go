@@ -59,7 +59,8 @@ func adaptRabbitMQ(ctx context.Context, c *cluster) error {
 	lib := filepath.Join(filepath.Dir(c.Dist.Home), "java-client")
 	if jars, _ := os.ReadDir(lib); len(jars) < len(rabbitClient) { // it may not exist yet
 		for _, artifact := range rabbitClient {
-			if err := install.Exec(ctx, c.Dir, "mvn", "-q", "-B", "--strict-checksums", "dependency:copy", "-Dartifact="+artifact, "-DoutputDirectory="+lib); err != nil {
+			if err := install.Exec(ctx, c.Dir, "mvn", "-q", "-B", "--strict-checksums", "dependency:copy",
+				"-Dartifact="+artifact, "-DoutputDirectory="+lib); err != nil {
 				return err
 			}
 		}

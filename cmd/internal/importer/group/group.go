@@ -115,7 +115,8 @@ func hostPerProject(machines []*deployment.Machine) {
 	spread := map[string]bool{} // by cluster
 	for i, a := range machines {
 		for _, b := range machines[:i] {
-			if a.Cluster == b.Cluster && deployment.IsBroker(a) && deployment.IsBroker(b) && a.Network != nil && b.Network != nil && a.Network.Project != b.Network.Project {
+			if a.Cluster == b.Cluster && deployment.IsBroker(a) && deployment.IsBroker(b) &&
+				a.Network != nil && b.Network != nil && a.Network.Project != b.Network.Project {
 				spread[a.Cluster] = spread[a.Cluster] ||
 					slices.ContainsFunc(source.SortedKeys(a.Network.Published), func(port string) bool { return b.Network.Published[port] != "" })
 			}

@@ -203,7 +203,9 @@ func diskOf(c *deployment.Container, dirs, usual []string) deployment.Disk {
 		kept = !slices.ContainsFunc(dirs, func(dir string) bool { return !c.Durable(dir) })
 		if known, open := strings.CutSuffix(dirs[0], source.UnknownValue); open && !kept && len(dirs) == 1 && c.Durable(known) { // the rest may begin with a slash
 			kept, c.AssumedVolume = true, c.VolumeAt(known)
-		} else if i := slices.IndexFunc(c.Mounts, func(m deployment.Mount) bool { return MayHoldData(m) && deployment.MayBeWithin(dirs[0], m.Target) }); i >= 0 && !kept {
+		} else if i := slices.IndexFunc(c.Mounts, func(m deployment.Mount) bool {
+			return MayHoldData(m) && deployment.MayBeWithin(dirs[0], m.Target)
+		}); i >= 0 && !kept {
 			kept, c.AssumedVolume = true, &c.Mounts[i]
 		}
 	case len(usual) > 0:

@@ -83,7 +83,8 @@ func (s *Server) RocketMQ() {
 	allInOne := start.Path == "" && strings.Contains(s.Ports, "9876") && strings.Contains(s.Ports, "10911") && len(m.Defaults) == 0
 	if m.Role == "broker" && (s.Trace.Find(startsNameServer) != nil || allInOne) {
 		m.Host = m.Name
-		s.r.Out.Machines = append(s.r.Out.Machines, &deployment.Machine{Model: m.Model, Role: "namesrv", Name: m.Name, Host: m.Name, Count: 1, Hosts: m.Hosts, At: m.At,
+		s.r.Out.Machines = append(s.r.Out.Machines, &deployment.Machine{Model: m.Model, Role: "namesrv", Name: m.Name, Host: m.Name, Count: 1,
+			Hosts: m.Hosts, At: m.At,
 			Network: m.Network})
 	}
 	switch m.Role {

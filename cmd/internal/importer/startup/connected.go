@@ -20,7 +20,8 @@ func (r *Runner) checkConnected(machines Members) {
 	keys := map[*deployment.Machine]string{}
 	for _, m := range machines {
 		peers := peerKeys(m, machines)
-		if len(peers) > 0 && deployment.IsBroker(m) && !slices.ContainsFunc(r.Out.Faults, func(f deployment.Fault) bool { return f.At == m.MemberLinks()[0].Item.At }) {
+		if len(peers) > 0 && deployment.IsBroker(m) &&
+			!slices.ContainsFunc(r.Out.Faults, func(f deployment.Fault) bool { return f.At == m.MemberLinks()[0].Item.At }) {
 			brokers, keys[m] = append(brokers, m), peers[0]
 		}
 		if m.Role == "zookeeper" && !m.Standalone && len(peers) == 0 {

@@ -52,7 +52,8 @@ func (k kafkaCheck) checkClientListeners() {
 }
 
 // checkClientAddress checks the address that a broker advertises on one of its endpoints.
-func (k kafkaCheck) checkClientAddress(taken map[string]*deployment.Machine, m *deployment.Machine, it *source.Item, endpoints []deployment.Listener, l deployment.Listener) {
+func (k kafkaCheck) checkClientAddress(taken map[string]*deployment.Machine, m *deployment.Machine, it *source.Item,
+	endpoints []deployment.Listener, l deployment.Listener) {
 	switch other := taken[l.Host+":"+l.Port]; {
 	case other != nil && m.Wired() && len(endpoints) == 1 && l.Name == m.InterBrokerName(): // the brokers use it too
 		k.r.suspect(m, *it, sharedAddress, m.Label())

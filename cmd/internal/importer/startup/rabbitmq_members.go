@@ -201,7 +201,8 @@ func (s serverCheck) checkOwnName() {
 		s.r.suspect(s.Machine, *it,
 			"a name with dots needs RABBITMQ_USE_LONGNAME=true, without which other nodes and rabbitmqctl do not reach the node; it is simulated as reachable")
 	}
-	if _, host, _ := strings.Cut(name, "@"); s.Machine.Isolated() && !deployment.Loopback(host) && s.Network.Extra[host] == "" && !s.Definition.Has("domainname") &&
+	if _, host, _ := strings.Cut(name, "@"); s.Machine.Isolated() && !deployment.Loopback(host) &&
+		s.Network.Extra[host] == "" && !s.Definition.Has("domainname") &&
 		!deployment.AnswersTo(s.Hosts, host) && !deployment.AnswersTo(s.Hosts, deployment.ShortHost(host)) && !s.Network.Swarm &&
 		deployment.HostLabel.MatchString(host) && !strings.Contains(host, "_"+s.Name+"_") && !strings.Contains(host, "-"+s.Name+"-") {
 		s.r.suspect(s.Machine, source.Item{Name: n.Prefix.Name, At: n.Prefix.At},
@@ -243,7 +244,8 @@ func (r *Runner) checkCookie(m *deployment.Machine, nodes []*deployment.Machine)
 
 // checkMemberNames warns of a node that has the name of another, or calls the others by names that they do not have.
 func (r *Runner) checkMemberNames(m *deployment.Machine, nodes []*deployment.Machine) {
-	if i := slices.IndexFunc(nodes, func(o *deployment.Machine) bool { return o.Node.Name == m.Node.Name }); m.Node.Name != "" && nodes[i] != m && m.Network != nil {
+	if i := slices.IndexFunc(nodes, func(o *deployment.Machine) bool { return o.Node.Name == m.Node.Name }); m.Node.Name != "" &&
+		nodes[i] != m && m.Network != nil {
 		r.broken(m, source.Item{Name: m.Name},
 			"%s and %s have the same node name, so they cannot join each other; they are simulated as one cluster", m.Label(), nodes[i].Label())
 	}

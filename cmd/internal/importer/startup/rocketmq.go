@@ -102,7 +102,8 @@ func (r *Runner) checkRegisteredAddress(c RocketMQ, i int, ip *source.Item, port
 	case net.ParseIP(address).IsUnspecified(): // BrokerController.getBrokerAddr registers it unchanged
 		r.Log.Assume("rocketmq", ip.At, ip.Name,
 			"clients connect to this address, and %s leads each to its own host or container; the broker is simulated as reachable", address)
-	case m.Isolated() && deployment.Loopback(address) && ((len(brokers) > 1 && m.Items.Get("brokerId") != "0") || hasRocketClient(m.Network.Project, r.Out.Machines)):
+	case m.Isolated() && deployment.Loopback(address) &&
+		((len(brokers) > 1 && m.Items.Get("brokerId") != "0") || hasRocketClient(m.Network.Project, r.Out.Machines)):
 		r.Log.Assume("rocketmq", ip.At, ip.Name,
 			"the broker registers localhost, so clients and brokers in other containers do not reach it; it is simulated as reachable")
 	default:

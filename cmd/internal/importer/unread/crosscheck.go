@@ -51,7 +51,8 @@ func (r *Accountant) CrossCheck(products []string, simulated func(name string) [
 			continue
 		}
 		// A value from the files may have overridden the others. Roles, however, differ from broker to broker.
-		if s.name != "brokerRole" && slices.ContainsFunc(deployment.Written(r.Out.Machines), func(it source.Item) bool { return it.Name == s.name && it.From == "" }) {
+		if s.name != "brokerRole" &&
+			slices.ContainsFunc(deployment.Written(r.Out.Machines), func(it source.Item) bool { return it.Name == s.name && it.From == "" }) {
 			continue
 		}
 		taken := append(r.valuesTaken(s), simulated(s.name)...)

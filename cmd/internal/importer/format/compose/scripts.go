@@ -40,7 +40,8 @@ func (r *Reader) accountForInputs(h *host.Host, servers []*deployment.Machine) {
 	}
 	for _, m := range servers {
 		alone := !slices.ContainsFunc(servers, func(o *deployment.Machine) bool { return o != m && o.Role == m.Role })
-		if alone && m.Model == "kafka" && m.Contained && (source.Unset(deployment.BrokerID(m)) || (m.Role == "zookeeper" && source.Unset(m.Name+m.Items.Get("myid")))) {
+		if alone && m.Model == "kafka" && m.Contained &&
+			(source.Unset(deployment.BrokerID(m)) || (m.Role == "zookeeper" && source.Unset(m.Name+m.Items.Get("myid")))) {
 			m.Count, m.Network, m.Store, m.CountFrom, m.CountWhy = 3, nil, "", source.Assumed, i18n.T("assumed")
 			if m.Role == "broker" {
 				m.Count, m.CountWhy = cmp.Or(r.Options.Nodes, m.Count), i18n.T("assumed; set the number with --nodes")

@@ -23,7 +23,8 @@ func (r *Reader) ReleaseResource(t *source.Tree) {
 	case "helm.toolkit.fluxcd.io HelmRelease", "helm.fluxcd.io HelmRelease", "flux.weave.works HelmRelease":
 		r.flux(t)
 	case "helm.cattle.io HelmChart":
-		rel := deployment.Release{Chart: t.Str("spec", "repo") + "/" + t.Str("spec", "chart"), Version: t.Str("spec", "version"), Pin: t.Peek("spec").PlaceOf("version"),
+		rel := deployment.Release{Chart: t.Str("spec", "repo") + "/" + t.Str("spec", "chart"),
+			Version: t.Str("spec", "version"), Pin: t.Peek("spec").PlaceOf("version"),
 			At: t.At, Values: r.Log.InlineValues(t.Get("spec", "valuesContent"))}
 		rel.Name, rel.Namespace = source.NameOf(t), t.Str("spec", "targetNamespace")
 		for _, k := range t.Pairs("spec", "set") {
@@ -51,8 +52,9 @@ func (r *Reader) flux(t *source.Tree) {
 	chart := cmp.Or(t.Get("spec", "chart", "spec"), t.Get("spec", "chart"))
 	ref := cmp.Or(chart.Get("sourceRef"), t.Get("spec", "chartRef"))
 	sourceName, name := r.manifests.Resource(t, ref.Str("kind"), ref.Str("name")).Get("spec"), cmp.Or(chart.Str("chart"), chart.Str("name"), chart.Str("path"))
-	rel := deployment.Release{At: t.At, Hint: source.NameOf(t), Version: cmp.Or(chart.Str("version"), sourceName.Str("ref", "tag"), sourceName.Str("ref", "semver")),
-		Chart: strings.TrimSuffix(cmp.Or(sourceName.Str("url"), chart.Str("repository"), ref.Str("name"))+"/"+name, "/")}
+	rel := deployment.Release{At: t.At, Hint: source.NameOf(t),
+		Version: cmp.Or(chart.Str("version"), sourceName.Str("ref", "tag"), sourceName.Str("ref", "semver")),
+		Chart:   strings.TrimSuffix(cmp.Or(sourceName.Str("url"), chart.Str("repository"), ref.Str("name"))+"/"+name, "/")}
 	rel.Pin = cmp.Or(chart.PlaceOf("version"), sourceName.PlaceOf("ref"))
 	target := t.Str("spec", "targetNamespace")
 	rel.Name, rel.Namespace = cmp.Or(t.Str("spec", "releaseName"), strings.TrimPrefix(target+"-"+rel.Hint, "-")), cmp.Or(target, source.NamespaceOf(t))

@@ -156,7 +156,8 @@ func (r *Reader) asInstalled(rel deployment.Release) deployment.Release {
 	first := installers[max(0, slices.IndexFunc(installers, func(i deployment.Release) bool { return chartVersion.MatchString(i.Version) }))]
 	if !r.nearby.ChartAbove(rel.At, "", 1).IsZero() {
 		first.Chart, first.Folder = "", source.Place{}
-	} else if slices.ContainsFunc(installers, func(i deployment.Release) bool { return path.Base(i.Chart) != path.Base(first.Chart) }) || source.Unset(first.Chart) {
+	} else if slices.ContainsFunc(installers, func(i deployment.Release) bool { return path.Base(i.Chart) != path.Base(first.Chart) }) ||
+		source.Unset(first.Chart) {
 		return rel
 	}
 	if first.Chart != "" {
