@@ -139,7 +139,7 @@ func BenchmarkBatches(b *testing.B) {
 	if testing.Short() {
 		seconds = 5
 	}
-	crowd{system: batches, topics: 1, partitions: 1, perTopic: 20_000, seconds: seconds}.cost(b)
+	crowd{system: batches, topics: 1, partitions: 1, perTopic: 12_000, seconds: seconds}.cost(b) // one partition carries 15,600/s
 }
 
 // BenchmarkFlat holds the load and grows the cluster, and holds both and grows the time: the cost of a
