@@ -67,7 +67,9 @@ func (b *tab) timeSite(name, url string) error {
 		b.do(fmt.Sprintf(`mqsimPlay.open(%q)`, cluster))
 		b.do(inView(`view.go(view.cue)`))
 		for i := range clicks {
-			b.do(clicks[i].before)
+			if clicks[i].before != "" {
+				b.do(clicks[i].before)
+			}
 			clicks[i].times = append(clicks[i].times, b.timeClick(clicks[i].selector))
 		}
 	}
