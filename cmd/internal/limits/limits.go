@@ -14,7 +14,7 @@ import (
 	"github.com/mqsim/mqsim/scenarios"
 )
 
-// What one run may take without --no-limit: more memory only on a machine that has it. Both are far above what somebody wants
+// What one run may take without --no-limit: more memory only on a machine that has it. Both are far above what a user wants
 // to know of a broker, and below what a unit too much in a rate or a duration asks for.
 const (
 	mostMemory = 64 << 30
