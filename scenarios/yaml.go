@@ -153,9 +153,9 @@ func findInvalidValue(n *yaml.Node, text []byte) (at models.Pos, found bool) {
 	return at, true
 }
 
-// firstReplaced returns the first key or value with a replacement character, or nil.
+// firstReplaced returns the first key or value with a stand-in for a byte, or nil.
 func firstReplaced(n *yaml.Node) *yaml.Node {
-	if strings.ContainsRune(n.Value, utf8.RuneError) {
+	if strings.ContainsFunc(n.Value, textfile.IsStandIn) {
 		return n
 	}
 	for _, child := range n.Content {

@@ -30,19 +30,30 @@ func Decode(data []byte) []byte {
 // NewReader is Decode for a file that is too large to hold.
 func NewReader(file io.Reader) io.Reader { return transform.NewReader(file, decoder()) }
 
-// ReplaceInvalid returns a text in valid UTF-8, for a parser that refuses other bytes even in a comment. Such bytes can also
-// spell a control character or a line break by chance, so a text that has any keeps only ASCII and what can be printed.
-func ReplaceInvalid(text []byte) []byte {
+// standIns is where the characters of private use begin that stand for bytes.
+const standIns = 0xe000
+
+// ReplaceInvalid returns a text in valid UTF-8, for a parser that refuses other bytes even in a comment. Each byte gets a
+// stand-in of its own, so that different names stay different. Such bytes can also spell a control character or a line
+// break by chance, so a text that has any keeps only ASCII and what can be printed.
+func ReplaceInvalid(text []byte) (valid []byte) {
 	if utf8.Valid(text) {
 		return text
 	}
-	return bytes.Map(func(r rune) rune {
-		if r < utf8.RuneSelf || strconv.IsGraphic(r) {
-			return r
+	for len(text) > 0 {
+		r, size := utf8.DecodeRune(text)
+		isPrintable := size > 1 && strconv.IsGraphic(r)
+		if r >= utf8.RuneSelf && !isPrintable {
+			r, size = standIns+rune(text[0]), 1
 		}
-		return utf8.RuneError
-	}, text)
+		valid = utf8.AppendRune(valid, r)
+		text = text[size:]
+	}
+	return valid
 }
+
+// IsStandIn reports whether ReplaceInvalid uses a character in place of a byte.
+func IsStandIn(r rune) bool { return standIns+utf8.RuneSelf <= r && r <= standIns+0xff }
 
 // CheckUTF8 refuses a text of a format without comments, such as JSON, at its first byte that is not UTF-8. A parser
 // would replace such bytes, and so make one name of two.

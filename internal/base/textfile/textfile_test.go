@@ -25,3 +25,9 @@ func TestCheckUTF8(t *testing.T) {
 	require.NoError(t, CheckUTF8("f", []byte("主\ufffd")))
 	require.EqualError(t, CheckUTF8("f", []byte("a\r\n主\ufffd\xd6\xf7")), "f:2:3: invalid UTF-8; save the file as UTF-8")
 }
+
+func TestNamesInAnotherEncodingStayDifferent(t *testing.T) {
+	const orders, payments = "\xb6\xa9\xb5\xa5", "\xb8\xb6\xbf\xee" // 订单 and 付款 in GBK
+	require.NotEqual(t, ReplaceInvalid([]byte(orders)), ReplaceInvalid([]byte(payments)))
+	require.Equal(t, "订单 # \ue0f6\ue0c2\ue086\n", string(ReplaceInvalid([]byte("订单 # \xf6\xc2\x86\n"))))
+}

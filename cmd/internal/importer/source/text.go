@@ -23,19 +23,19 @@ func DecodeText(data []byte) (string, error) {
 // blockComment ends with the text at the latest, so that the search for its end is not repeated.
 const blockComment = `(?s:/\*.*?(?:\*/|\z)|<!--.*?(?:-->|\z)|\{#.*?(?:#\}|\z))`
 
-// commentOrReplaced matches a comment in any of the formats that are read, or a character that DecodeText has replaced.
-var commentOrReplaced = lazyregexp.New(`(?m)(?:^|[ \t]|\{\{)` + blockComment + `|(?:^|[ \t])(?:#|//|%).*|^[ \t]*[;!].*|\x{fffd}`)
+// commentOrReplaced matches a comment in any of the formats that are read, or a character of private use, as DecodeText gives for a byte.
+var commentOrReplaced = lazyregexp.New(`(?m)(?:^|[ \t]|\{\{)` + blockComment + `|(?:^|[ \t])(?:#|//|%).*|^[ \t]*[;!].*|\p{Co}`)
 
 // WarnOfEncoding warns of the first character outside comments that was not UTF-8. The file is not refused, because most
 // such text is a description or the message of a script.
 func (n *Notes) WarnOfEncoding(name, text string) {
-	if !strings.ContainsRune(text, utf8.RuneError) {
+	if !strings.ContainsFunc(text, textfile.IsStandIn) {
 		return
 	}
 	for _, match := range commentOrReplaced.FindAllStringIndex(text, -1) {
-		if text[match[0]:match[1]] == string(utf8.RuneError) {
+		if first, _ := utf8.DecodeRuneInString(text[match[0]:]); textfile.IsStandIn(first) {
 			line, column := textfile.Position([]byte(text), match[0])
-			n.Warn(Place{name, line, column}, "", "invalid UTF-8, so names that differ only in such characters are taken for one; save the file as UTF-8")
+			n.Warn(Place{name, line, column}, "", "invalid UTF-8, so names with such characters cannot be shown or matched with those of other files; save the file as UTF-8")
 			return
 		}
 	}
