@@ -35,7 +35,8 @@ func (n *Notes) WarnOfEncoding(name, text string) {
 	for _, match := range commentOrReplaced.FindAllStringIndex(text, -1) {
 		if first, _ := utf8.DecodeRuneInString(text[match[0]:]); textfile.IsStandIn(first) {
 			line, column := textfile.Position([]byte(text), match[0])
-			n.Warn(Place{name, line, column}, "", "invalid UTF-8, so names with such characters cannot be shown or matched with those of other files; save the file as UTF-8")
+			n.Warn(Place{name, line, column}, "",
+				"invalid UTF-8, so names with such characters cannot be shown or matched with those of other files; save the file as UTF-8")
 			return
 		}
 	}
