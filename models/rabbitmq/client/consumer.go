@@ -23,7 +23,7 @@ type Consumer struct {
 	// Of a blocking client:
 	working int       // deliveries that the application has not finished
 	closed  *sim.Conn // a connection whose end it notices only after the current message
-	cutOff  bool      // a connection has ended while the application was working
+	cutOff  bool      // a connection has ended while a heartbeat was overdue, and none has outlasted a message since
 }
 
 type subState uint8
@@ -320,6 +320,7 @@ func (c *Consumer) Processed(token uint64, ok bool) {
 	if uint16(token>>48) != s.gen || !s.channel {
 		return
 	}
+	c.cutOff = false
 	if c.spec.Ack != models.AckAuto && c.spec.Ack != models.AckBefore {
 		c.settle(i, token&(1<<32-1), ok)
 	}
@@ -389,7 +390,8 @@ func (c *Consumer) Receive(conn *sim.Conn, m any) {
 // Closed is the end of a connection.
 func (c *Consumer) Closed(conn *sim.Conn, why sim.CloseReason) {
 	if c.s.busy && conn == c.s.conn && !c.s.stopping {
-		c.closed, c.cutOff = conn, true
+		c.closed = conn
+		c.cutOff = c.proc.Now()-c.s.lastSent > c.s.interval
 		c.lost()
 		return
 	}

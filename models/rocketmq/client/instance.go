@@ -118,7 +118,8 @@ type topic struct {
 	name   string
 	route  *wire.RouteResponse // nil: never came
 	asking bool
-	polled bool // the scheduler waits for the response
+	polled bool     // the scheduler waits for the response
+	lost   LostPoll // the last query, if it got no response
 	// A producer that finds no route asks for that of the template once (DefaultMQProducerImpl.tryToFindTopicPublishInfo).
 	creates, template bool
 }
@@ -141,7 +142,6 @@ type instance struct {
 	remotes   []*remote
 	namesrv   []*remote
 	chosen    int
-	lost      LostPoll
 	beats     int    // heartbeats under way; they hold lockHeartbeat, and one that finds it taken is skipped
 	scheduler pool   // its work are timer kinds
 	orphans   []call // in flight on a connection that the peer closed in order
@@ -408,7 +408,7 @@ func (n *instance) fail(r *remote, c call, how failure) {
 		return
 	}
 	if r != nil { // the call of a closed connection has no server any more
-		n.lost = LostPoll{r.host, c.begun}
+		n.topics[t].lost = LostPoll{r.host, c.begun}
 	}
 	n.endQuery(t, false, false)
 }

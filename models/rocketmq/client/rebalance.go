@@ -1,6 +1,7 @@
 package client
 
 import (
+	"maps"
 	"slices"
 	"strconv"
 
@@ -165,6 +166,9 @@ func (c *Consumer) takeOver(t int, mine []target) {
 		c.noticeShare(mine)
 	}
 	now, wanted, has := c.proc.Now(), newTargets(mine), c.balance.has[:0]
+	maps.DeleteFunc(c.refused, func(q groupQueue, _ bool) bool { // a refusal says nothing about the next time that the queue is assigned
+		return q.Topic == c.net.topics[t].name && !wanted.contain(target{q.group, q.ID})
+	})
 	for _, q := range c.queues {
 		if q == nil || q.topic != t {
 			continue

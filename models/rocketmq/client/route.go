@@ -45,6 +45,7 @@ func (n *instance) nameserver() *remote {
 func (n *instance) routeAnswered(t int, resp wire.Response) {
 	tp := &n.topics[t]
 	tp.asking = false
+	tp.lost = LostPoll{}
 	m, ok := resp.(*wire.RouteResponse)
 	if tp.creates {
 		if ok && m.Code == wire.TopicNotExist && tp.route == nil && !tp.template {

@@ -28,7 +28,7 @@ type Polling struct {
 	Timeout sim.Time
 	// Sticks says that a timeout does not make the client turn to another NameServer.
 	Sticks bool
-	// Lost is the last query that got no response; zero if there was none.
+	// Lost is the last query for the client's topic if that got no response, and otherwise zero.
 	Lost LostPoll
 	// HeldBy is the broker to which an offset commit is connecting while a poll is overdue; nil if there is none.
 	HeldBy *sim.Host
@@ -47,7 +47,7 @@ func (p *Producer) Polling() Polling { return p.net.polling() }
 func (c *Consumer) Polling() Polling { return c.net.polling() }
 
 func (n *instance) polling() Polling {
-	p := Polling{Timeout: apiTimeout, Sticks: !n.cfg.Closes, Lost: n.lost}
+	p := Polling{Timeout: apiTimeout, Sticks: !n.cfg.Closes, Lost: n.topics[ownTopic].lost}
 	if r := n.namesrv[n.chosen%len(n.namesrv)]; r.state == remoteOpen {
 		p.Connected = r.host
 	}
