@@ -85,6 +85,17 @@ func (in *Injector) operate(o *Operation, then func()) {
 	in.c.Do(&models.Operation{Do: o.Do, Hosts: hosts, Args: o.args()}, answer)
 }
 
+// Targets returns the hosts that an operation names, by its order, its selector or its key node.
+func (w *Window) Targets() []string {
+	switch {
+	case w.Op != nil && len(w.Op.Order) > 0:
+		return w.Op.Order
+	case w.Op != nil && len(w.Hosts) == 0 && w.Op.Node != "":
+		return []string{w.Op.Node}
+	}
+	return w.Hosts
+}
+
 // args are the keys of an operation as a model's Do gets them: definition keys as "definition.KEY".
 func (o *Operation) args() map[string]string {
 	a := map[string]string{}
@@ -156,7 +167,7 @@ func (in *Injector) roll(o *Operation, hosts []*sim.Host, answer func(models.OpA
 		}
 		in.one(o, hosts[i], func(refused sim.Detail) {
 			if refused.String() != "" {
-				answer(models.Refused(refused))
+				answer(failedAfter(hosts[:i], refused))
 				return
 			}
 			pause := o.Pause
@@ -184,7 +195,7 @@ func (in *Injector) one(o *Operation, h *sim.Host, then func(refused sim.Detail)
 		configure = func() {
 			in.c.Do(&models.Operation{Do: "host-settings", Hosts: []*sim.Host{h}, Args: o.args()}, func(a models.OpAnswer) {
 				if !a.OK {
-					refused = a.Detail()
+					refused = sim.Rewordf("%[1]s", "%s; the command was carried out on %s without the new settings", a.Detail(), h.Name)
 				}
 				begin()
 			})

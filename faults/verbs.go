@@ -1,6 +1,7 @@
 package faults
 
 import (
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -30,7 +31,7 @@ func (in *Injector) setRate(o *Operation, hosts []*sim.Host, answer func(models.
 // wipeAndRejoin stops one server after the other in order, removes every file of it, and starts it: it has
 // to get back from the others what it held.
 func (in *Injector) wipeAndRejoin(_ *Operation, hosts []*sim.Host, answer func(models.OpAnswer)) {
-	in.eachInTurn(countHosts, hosts, answer, func(h *sim.Host, then func()) {
+	in.eachInTurn(countHosts, hosts, answer, func(h *sim.Host, then func(), _ func(sim.Detail)) {
 		p := service(h, "")
 		in.whenStopped(p, func() {
 			for _, d := range h.Disks {
@@ -52,14 +53,25 @@ func (in *Injector) resetNode(o *Operation, hosts []*sim.Host, answer func(model
 	if h := in.w.HostNamed(o.Node); h != nil {
 		hosts = []*sim.Host{h}
 	}
-	in.eachInTurn(countNodes, hosts, answer, func(h *sim.Host, then func()) {
+	in.eachInTurn(countNodes, hosts, answer, func(h *sim.Host, then func(), fail func(sim.Detail)) {
+		wasRunning := service(h, "").Running()
+		rejoined := func(a models.OpAnswer) {
+			if a.OK {
+				then()
+				return
+			}
+			fail(sim.Rewordf("%[1]s", "%s; it failed halfway, after removing %s from the cluster", a.Detail(), h.Name))
+		}
 		forget := func() {
 			in.c.Do(&models.Operation{Do: "forget-node", Args: map[string]string{"node": h.Name}}, func(a models.OpAnswer) {
-				if !a.OK {
-					answer(a)
-					return
+				switch {
+				case a.OK:
+					in.wipeAndRejoin(o, []*sim.Host{h}, rejoined)
+				case wasRunning:
+					fail(sim.Rewordf("%[1]s", "%s; it failed halfway, after shutting down %s", a.Detail(), h.Name))
+				default:
+					fail(a.Detail())
 				}
-				in.wipeAndRejoin(o, []*sim.Host{h}, func(models.OpAnswer) { then() })
 			})
 		}
 		in.whenStopped(service(h, ""), func() { in.at(in.w.Now()+nextCommand, forget) })
@@ -76,20 +88,36 @@ func (in *Injector) whenStopped(p *sim.Service, then func()) {
 	p.Stop()
 }
 
+// hostStep carries out a command on one host, and ends by calling either then or fail.
+type hostStep func(h *sim.Host, then func(), fail func(why sim.Detail))
+
 // eachInTurn does something to one host after the other. A machine that is off cannot be worked on.
-func (in *Injector) eachInTurn(count func(int) sim.Detail, hosts []*sim.Host, answer func(models.OpAnswer), do func(h *sim.Host, then func())) {
+func (in *Injector) eachInTurn(count func(int) sim.Detail, hosts []*sim.Host, answer func(models.OpAnswer), do hostStep) {
 	var next func(i int)
 	next = func(i int) {
+		fail := func(why sim.Detail) { answer(failedAfter(hosts[:i], why)) }
 		switch {
 		case i == len(hosts):
 			answer(models.Succeeded(count(len(hosts))))
 		case !hosts[i].Up:
-			answer(models.Refused(sim.Rewordf("%s is switched off", "%s is powered off", hosts[i].Name)))
+			fail(sim.Rewordf("%s is switched off", "%s is powered off", hosts[i].Name))
 		default:
-			do(hosts[i], func() { next(i + 1) })
+			do(hosts[i], func() { next(i + 1) }, fail)
 		}
 	}
 	next(0)
+}
+
+// failedAfter is the response to a command that fails when it has already been carried out on the hosts in done, which may be empty.
+func failedAfter(done []*sim.Host, why sim.Detail) models.OpAnswer {
+	if len(done) == 0 {
+		return models.Refused(why)
+	}
+	var names []string
+	for _, h := range done {
+		names = append(names, h.Name)
+	}
+	return models.Refused(sim.Rewordf("%[1]s", "%s; it had already been carried out on %s", why, i18n.Names(names)))
 }
 
 func (in *Injector) pauseClients(_ *Operation, hosts []*sim.Host, answer func(models.OpAnswer)) {
@@ -117,14 +145,14 @@ func (in *Injector) resumeClients(_ *Operation, hosts []*sim.Host, answer func(m
 
 // eachClient does something to every client at once; the first that refuses ends it.
 func (in *Injector) eachClient(hosts []*sim.Host, answer func(models.OpAnswer), do func(*sim.Service) (refused sim.Detail)) {
-	for _, h := range hosts {
+	for i, h := range hosts {
 		p := h.Service(models.ClientService)
 		if p == nil {
-			answer(models.Refused(sim.Rewordf("%s is no client", "%s is not a client", h.Name)))
+			answer(failedAfter(hosts[:i], sim.Rewordf("%s is no client", "%s is not a client", h.Name)))
 			return
 		}
 		if why := do(p); why.String() != "" {
-			answer(models.Refused(why))
+			answer(failedAfter(hosts[:i], why))
 			return
 		}
 	}
@@ -140,7 +168,7 @@ func (in *Injector) restartClients(o *Operation, hosts []*sim.Host, answer func(
 			return
 		}
 	}
-	in.eachInTurn(countClients, hosts, answer, func(h *sim.Host, then func()) {
+	in.eachInTurn(countClients, hosts, answer, func(h *sim.Host, then func(), _ func(sim.Detail)) {
 		p := h.Service(models.ClientService)
 		in.whenStopped(p, func() {
 			in.after(o.Took, func() {

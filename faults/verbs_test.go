@@ -43,6 +43,18 @@ func TestWipeAndRejoin(t *testing.T) {
 	require.Equal(t, "s1 is powered off", off.Text.En)
 }
 
+func TestFailedCommandTellsWhatItHadDone(t *testing.T) {
+	b, _ := operated(t,
+		[]faults.Spec{fault(t, "dark", "power-loss", 2*second, 20*second)},
+		[]faults.Operation{
+			op(t, "pause", "pause-client", 5*second, "producer-0+s2", nil),
+			op(t, "wipe", "wipe-and-rejoin", 10*second, "s2+s1", nil),
+		})
+	b.to(15 * second)
+	require.Equal(t, "s2 is not a client; it had already been carried out on producer-0", b.named(t, "pause").Text.En)
+	require.Equal(t, "s1 is powered off; it had already been carried out on s2", b.named(t, "wipe").Text.En)
+}
+
 func TestOperatorOfClients(t *testing.T) {
 	b, d := operated(t, nil, []faults.Operation{
 		op(t, "pause", "pause-client", 5*second, "producer-0", nil),

@@ -106,7 +106,7 @@ func (t *table) operationLines(r *result.Result) (lines []string) {
 	for _, o := range r.Operations {
 		state := t.say("succeeded")
 		if !o.OK {
-			state = t.say("refused")
+			state = t.say("failed")
 		}
 		command := strings.TrimSpace(o.Do + " " + strings.Join(o.Hosts, "+"))
 		lines = append(lines, t.join(comma, command, seconds(o.At)+glue+"s", t.join(colon, state, o.Answer)))

@@ -67,11 +67,11 @@ func (x *execution) result() *result.Result {
 	x.events(r)
 	for _, f := range x.inject.Windows {
 		if f.Operation {
-			hosts := f.Hosts
-			if f.Op != nil && len(f.Op.Order) > 0 {
-				hosts = f.Op.Order
+			answer := f.Text
+			if !f.Answered {
+				answer = i18n.T("the command had not completed by the end of the run")
 			}
-			r.Operations = append(r.Operations, result.Operation{Do: f.Action, Hosts: hosts, At: x.seconds(f.From), OK: f.OK}.WithAnswer(f.Text))
+			r.Operations = append(r.Operations, result.Operation{Do: f.Action, Hosts: f.Targets(), At: x.seconds(f.From), OK: f.OK}.WithAnswer(answer))
 		}
 	}
 	return r

@@ -27,7 +27,7 @@ var hostOperations = map[string]i18n.Msg{
 	"restart-client":    "an operator restarts %s",
 }
 
-// Operation describes an operator's command, and says so if it was refused.
+// Operation describes an operator's command, and says so if it failed.
 func Operation(model string, f *faults.Window) i18n.Text {
 	op := f.Op
 	if op == nil {
@@ -35,18 +35,13 @@ func Operation(model string, f *faults.Window) i18n.Text {
 	}
 	text := command(model, f, op)
 	if f.Answered && !f.OK {
-		return i18n.Textf("%s, but the command is refused: %s", text, f.Text)
+		return i18n.Textf("%s, but the command fails: %s", text, f.Text)
 	}
 	return text
 }
 
 func command(model string, f *faults.Window, op *faults.Operation) i18n.Text {
-	hosts := f.Hosts
-	if len(op.Order) > 0 {
-		hosts = op.Order
-	} else if len(hosts) == 0 && op.Node != "" {
-		hosts = []string{op.Node}
-	}
+	hosts := f.Targets()
 	if format, ok := hostOperations[f.Action]; ok && len(hosts) > 0 {
 		text := i18n.Textf(format, names(hosts))
 		if len(hosts) > 1 && (f.Action == "restart" || f.Action == "restart-client" || f.Action == "start" || f.Action == "stop") {
