@@ -228,5 +228,5 @@ func TestExploreTellsEachKindOfObjectionOnce(t *testing.T) {
 		c.Inject("reset worker") // also in the run without a schedule, so no schedule is to blame
 		s.publish(shop, 8)
 	})
-	require.Equal(t, 1, strings.Count(log.String(), "the test passes, but is not all clear: the consumer of orders"), log.String())
+	require.Equal(t, 1, strings.Count(log.String(), "the test passes, but has problems: the consumer of orders"), log.String())
 }

@@ -150,7 +150,7 @@ func (e *explorer) logObjections(o *outcome, command string) {
 	}
 	if len(e.toldOf) > told {
 		problems := i18n.List(result.TextsOf(o.objections))
-		e.t.Logf("mqsim: the test passes, but is not all clear: %s. To run these faults again:\n    %s", problems.En, command)
+		e.t.Logf("mqsim: the test passes, but has problems: %s. To run these faults again:\n    %s", problems.En, command)
 	}
 }
 

@@ -87,7 +87,7 @@ faults: [{at: 5s, duration: 15s, action: kill, selector: primary}]`,
 		"consumed messages lose every replica": {
 			`systems: {kafka: {version: "3.9", coordination: zookeeper}}
 faults: [{at: 5s, duration: 1s, action: wipe, selector: brokers, mode: all}]`,
-			`erased after.* consumption`,
+			`lost after.* delivery`,
 		},
 		"a follower is dead": {
 			`systems: {rabbitmq: {version: "4.1", queue: {x-queue-type: quorum}}}

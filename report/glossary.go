@@ -28,14 +28,15 @@ func glossary() []meaning {
 	type words = []i18n.Msg
 	return []meaning{
 		{words{labelSystem}, "A broker and its configuration, as named in the scenario. All systems in a scenario run with the same load and faults."},
-		{append(pageWords("KeyDown"), labelWrites, labelReads, labelDown, labelIncidents), "The longest incident in which a partition or queue " +
-			"acknowledged no writes, or delivered nothing although messages were waiting. An incident is a series of consecutive requests that fail " +
-			"or exceed the SLO (1 s by default). See write_downtime and read_downtime."},
-		{words{labelWritesStopped, labelDeliveriesStopped, labelStop, "stopped"}, "The longest time without any acknowledgement, or without any delivery, " +
-			"while messages were due or waiting. " +
+		{words{labelStop, labelWritesStopped, labelDeliveriesStopped, labelWrites, labelReads}, "Total downtime is the longest time without any " +
+			"acknowledgement, or without any delivery, while messages were due or waiting. Partial downtime has a line of its own. " +
 			"35+ s had not ended on some seed. See writes_stopped and deliveries_stopped."},
-		{append(pageWords("KeyPartial"), labelPartly), "The longest downtime of some partitions, queues or clients, while others went on or " +
-			"a trickle got through. See write_downtime and delivery_downtime."},
+		{append(pageWords("KeyPartial"), labelPartly), "Partial downtime is the longest downtime of some partitions, queues or clients, while " +
+			"others kept working or a few requests succeeded. See write_downtime and delivery_downtime."},
+		{words{labelDown, labelIncidents}, "A partition or queue is down while it acknowledges no writes, or delivers nothing although messages " +
+			"are waiting, for longer than the SLO (1 s by default). See write_downtime and read_downtime."},
+		{words{labelUntilRepair}, "A fault lasted at least 30 s, and the clients were down until it ended."},
+		{words{labelUnrecovered}, "The clients were still down when the run ended."},
 		{append(pageWords("KeyImpaired"), labelDegraded, labelLagging, labelSlow, labelBehind), "Slow or degraded: requests were served more " +
 			"slowly than the SLO allows, or only some were served. Behind or lagging: consumers kept consuming, but had a backlog."},
 		{words{labelGap}, "The longest time between two successful requests from any client. Unlike downtime, it includes pauses shorter than the " +
@@ -45,7 +46,7 @@ func glossary() []meaning {
 			"consumer received them. The metric lost includes them."},
 		{words{labelSkipped}, "Acknowledged messages that are still in the cluster, but that a consumer group skipped and never received."},
 		{words{labelCorrupted, labelPhantom}, "Corrupted: delivered with a damaged body. Phantom: delivered although the send was rejected."},
-		{words{labelErased, "erased"}, "Messages that consumers had received, and that a failure then removed from the log. They cannot be read again."},
+		{words{labelErased}, "Messages that consumers had received, and that a failure then removed from the log. They cannot be read again."},
 		{words{labelThroughput}, "Messages per second that were acknowledged and not lost, averaged over the load. See kept_throughput."},
 		{words{labelOffered, labelAchieved}, "Messages per second that were due, and that were acknowledged. See offered_rate and throughput."},
 		{words{labelBeforeFault, labelDuringFault, labelAfterFault},
@@ -60,14 +61,13 @@ func glossary() []meaning {
 		{words{"unknown\noutcome", summary.LabelUnknown},
 			"Sends without a definite response, such as after a timeout: the broker may or may not have stored the message."},
 		{append(pageWords("Rest"), summary.LabelDisrupted, summary.LabelMore, labelDetails), "The time in which messages were late or failed, " +
-			"on either side. Up to four waits explain it. --timeline shows all waits, harms and causes."},
+			"on either side. Up to four waits explain it. --timeline shows all waits, all outcomes of messages and their causes."},
 		{words{summary.LabelNoService, summary.LabelNoWrites, summary.LabelNoReads}, "A wait in which sends, or the delivery of stored messages, " +
 			"or both stalled or failed. It concerned all clients, unless its line names some."},
 		{words{summary.LabelSlowWrites, summary.LabelSlowReads, summary.LabelSomeFail}, "A wait in which messages still got through, " +
 			"but later than the SLO allows, or not all of them."},
-		{words{labelCauses}, "The matrix of a scenario with cases has the worst seed of each system. " +
-			"9 / 30 s: all producers or all consumers were down for 9 s, and the last client for 30 s. " +
-			"Stuck: a fault lasted at least 30 s, and service did not return before it ended."},
+		{words{labelCauses}, "The summary table of a scenario with cases has the worst seed of each system. " +
+			"9 / 30 s: all producers or all consumers were down for 9 s, and the last client for 30 s."},
 		{words{labelInjected}, "The faults and operations that took effect."},
 		{words{labelWeak}, "Sends that RocketMQ stored but for which it returned a status other than SEND_OK, such as FLUSH_SLAVE_TIMEOUT: the required flush or replication had not completed."},
 		{words{labelUnread}, "Acknowledged messages that were still in a consumer group's backlog when the run ended."},
@@ -79,28 +79,32 @@ func glossary() []meaning {
 		{words{labelAmplification}, "Bytes sent between servers per byte of acknowledged messages."},
 		{append(pageWords("RateChart", "KeyDelivered", "KeyDue"), labelAcked),
 			"The rate of scheduled, acknowledged and delivered messages over time. A full-height bar represents the scheduled send rate."},
-		{append(pageWords("Timeline"), labelCause), "Each system's faults, cluster reactions, incidents and effects on messages, in chronological order. A cause is what blocked the affected partition in this run; the setting in brackets controls that cause."},
+		{append(pageWords("Timeline"), labelCause), "Each system's faults, cluster reactions, downtime and effects on messages, in chronological order. " +
+			"A cause is what blocked the affected partition in this run; the setting in brackets controls that cause."},
 		{words{labelTry, labelFix},
 			"A fix is a configuration change that improved the result when the run was repeated with it. The command shows both runs side by side."},
-		{words{labelPlan, labelDocs}, "The goal of a migration, for a harm that no fix removes, and the vendor's page about it."},
+		{words{labelPlan, labelDocs}, "The goal of a migration, for a problem that no fix removes, and the vendor's page about it."},
 		{words{labelCost, labelNote}, "Cost: the trade-off of a fix, and the figures of the table that got worse with it. Note: what has to hold " +
 			"for the fix to be safe."},
-		{slices.Sorted(maps.Values(endings)), "How a gap between two successful requests ended: another server took over, the same server recovered, the fault ended, or the clients retried."},
+		{slices.Sorted(maps.Values(endings)), "How the downtime ended: another server took over, " +
+			"the same server recovered, the fault ended, or the clients retried."},
 		{append(pageWords("Expectations", "Check", "Seen", "Place"), labelExpectations, verdictLabels["pass"], verdictLabels["fail"]), "The checks that the scenario defines. If the scenario expects message loss, they can all pass even though messages are lost."},
 		{words{labelInvalid}, "The run proves nothing: a fault did not take effect, an operation was refused, or the cluster did not become ready."},
 		{words{labelStopped}, "A fault interrupted a client of mqsim serve, and it never resumed its work. It counts as down until the session ends."},
 		{words{labelMissed}, "A fault interrupted a subscriber of mqsim serve, and acknowledged messages were dropped or passed over before it returned."},
 		{words{labelBroken}, "An invariant of mqsim's own engines was violated. This is always a bug in mqsim, not a finding about a broker."},
-		{append(pageWords("Promises"), labelAllowedBy, labelKnownDefect, labelViolation, labelGuarantees), "How an anomaly relates to the broker's guarantees: it is allowed by a setting, is a known defect of the version, or violates a guarantee."},
+		{append(pageWords("Promises"), labelAllowedBy, labelKnownDefect, labelViolation, labelGuarantees),
+			"How an outcome, such as a loss, relates to the broker's guarantees: " +
+				"it is allowed by a setting, is a known defect of the version, or violates a guarantee."},
 		{append(pageWords("Faults", "Operations"), labelFaults, labelOperations, labelTookEffect, labelAbsorbed), "The faults and operations applied to the cluster, with their hosts and times. A fault has no further effect if its target was already in that state."},
 		{append(pageWords("Config", "Value", "Usual", "Details"), labelConfiguration), "The settings that the scenario specifies for a system, and the defaults of that system's version."},
 		{append(pageWords("Fidelity"), labelAssumptions), "What mqsim assumes or does not model, and what the results therefore cannot show."},
 		{words{labelTrace, labelHeldBy, labelInProcess, labelInCache, labelOnDisk, labelRemoved}, "What happened to one message: which servers held it, when it reached process memory, the page cache and the disk, and why each replica was removed."},
 		{words{labelReproduce, labelSeed}, "The same scenario, seed and mqsim version give the same result, byte for byte."},
 		{words{labelMedian, labelMoreSeeds}, "The run is repeated with up to nine further seeds, and a cell is the range over all of them. " +
-			"The verdict is that of the chosen seed. With --seeds, every seed counts, and the table has a row of medians."},
-		{words{labelSeeAlso}, "A library scenario that continues this one. The key seeAlso names it."},
-		{words{labelLesson}, "What a library scenario was written to show. mqsim show has the whole text."},
+			"The verdict is that of the scenario's seed. With --seeds, every seed counts, and the table has a row of medians."},
+		{words{labelSeeAlso}, "A built-in scenario that continues this one. The key seeAlso names it."},
+		{words{labelLesson}, "What a built-in scenario was written to show. mqsim show has the whole text."},
 		{append(pageWords("Rules"), labelRules), "The broker behaviour that explains a result, with its source."},
 		{pageWords("Drain", "KeyLead", "KeySync", "KeyBehind", "KeyPaused", "KeyDead", "KeyCoord", "KeyIdle", "Host", "Events"), "Each lane in the HTML report shows the role of one server over time."},
 		{pageWords("LagChart", "BehindChart"), "The number of messages that the consumers, or the most lagging replica, have not yet received."},

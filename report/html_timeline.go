@@ -266,7 +266,7 @@ func (t *htmlTable) strip(r *result.Result, side result.Side, label string) html
 			add(o.From, o.To, o.Scope != "full", "", t.budget(o))
 		}
 	}
-	s.Aria = t.in(i18n.Pluralf(len(s.Gaps), "%s: %d incident", "%s: %d incidents", label, len(s.Gaps)))
+	s.Aria = t.in(i18n.Pluralf(len(s.Gaps), "%s: %d period of downtime or delay", "%s: %d periods of downtime or delay", label, len(s.Gaps)))
 	return s
 }
 

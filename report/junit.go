@@ -60,7 +60,7 @@ func suiteOf(f *result.File, s *section) (junit.Suite, result.Number) {
 	}
 	// The test cases are the expectations, which can be met beside any harm.
 	if text := (&table{language: languageOf("en"), s: s}).summarizeObjections(); text != "" {
-		suite.Output += "Not all clear: " + text + "\n"
+		suite.Output += "Problems: " + text + "\n"
 	}
 	suite.Properties = &junit.Properties{List: distinct(properties)}
 	suite.Time = total.Fixed(3)

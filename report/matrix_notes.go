@@ -105,7 +105,7 @@ func (m *Matrix) mergeLoads(shows ...result.Show) (load result.LoadRange) {
 func (t *table) wordOfferedLoad(load result.LoadRange) string {
 	switch {
 	case load.Unlimited:
-		return t.say("at up to the top rate")
+		return t.say("at up to the sustainable throughput")
 	case load.MaxRate == 0:
 		return ""
 	}

@@ -141,9 +141,9 @@ func (t *table) askForPrice(m *Matrix) (question, hint string) {
 	load := m.mergeLoads(priceShows...)
 	switch {
 	case m.shows(result.ShowLatency) || m.shows(result.ShowTraffic):
-		question = t.say("At what price?")
+		question = t.say("Latency and throughput")
 	case load.Unlimited:
-		question = t.say("Top rate")
+		question = t.say("Sustainable throughput")
 	default:
 		question = t.say("Rate")
 	}

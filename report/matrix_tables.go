@@ -3,6 +3,7 @@ package report
 import (
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 )
@@ -55,9 +56,6 @@ func (t *table) askQuestion(m *Matrix, part MatrixTable) (question, hint string)
 	outcomes := m.listOutcomes(part.Columns...)
 	if slices.ContainsFunc(outcomes, func(o *outcome) bool { return hitsSomeLonger(o.downtime) }) {
 		hint = t.say("all producers or consumers / the last client")
-	}
-	if slices.ContainsFunc(outcomes, func(o *outcome) bool { return o.downtime.IsStuck() }) {
-		hint = t.join(semicolon, hint, t.say("stuck: until the fault ends"))
 	}
 	return t.say("How long are clients down?"), hint
 }
@@ -132,21 +130,28 @@ func (t *table) wordStop(d impact.Downtime) string {
 	}
 }
 
-// wordLongest tells the downtime of the last client. If that is stuck, it names the side on which more clients are.
+// wordLongest tells the downtime of the last client.
 func (t *table) wordLongest(d impact.Downtime) string {
 	switch {
-	case d.Writes > d.Reads:
-		return t.say("writes stuck")
-	case d.Reads > d.Writes:
-		return t.say("reads stuck")
-	case d.Writes == impact.All:
-		return t.say("all stuck")
-	case d.Writes == impact.Some:
-		return t.say("stuck")
+	case d.OpenWrites+d.OpenReads > impact.None:
+		return t.nameSide(d.OpenWrites, d.OpenReads, labelUnrecovered)
+	case d.IsStuck():
+		return t.nameSide(d.Writes, d.Reads, labelUntilRepair)
 	case d.Longest.Open:
 		return t.say("over %s s", d.Longest.Length.Fixed(0))
 	}
 	return t.say("%s s", d.Longest.Length.Fixed(0))
+}
+
+// nameSide puts the side on which more clients were down before the end of their downtime.
+func (t *table) nameSide(writes, reads impact.Reach, end i18n.Msg) string {
+	switch {
+	case writes > reads:
+		return t.say(colon, labelWrites, end)
+	case reads > writes:
+		return t.say(colon, labelReads, end)
+	}
+	return t.say(end)
 }
 
 // wordSlowService tells why a cell without downtime is not healthy; "" if it is.

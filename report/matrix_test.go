@@ -55,9 +55,9 @@ func TestCasesArePrintedAsAMatrix(t *testing.T) {
 	f := runCases(t, casesOfTwo, 2)
 	text := render(t, "table", f, Options{})
 	for _, want := range []string{
-		`^How long are clients down\? \(all producers or consumers / the last client; stuck: until the fault ends\) <leader> killed isolated replica `,
-		`classic all stuck \d s / writes stuck n/a `, // it has no replica
-		`quorum [01] s \d s / writes stuck [01] s `,  // the majority elects a leader, and one producer waits
+		`^How long are clients down\? \(all producers or consumers / the last client\) <leader> killed isolated replica `,
+		`classic until repair \d s / writes: n/a until repair `, // it has no replica
+		`quorum [01] s \d s / writes: [01] s until repair `,     // the majority elects a leader, and one producer waits
 		`never arrive\? .*classic all \d+ .*quorum 0 `,
 		`Rate \(1 KiB\) .*1.2k/s Lost nothing in these runs: quorum `,
 		`Worst of up to 3 simulations, at 9 to 10 messages/s. Servers have 4 cores, and disks of 400 MB/s that flush in 2.0 ms. Rates are estimates`,
@@ -70,9 +70,10 @@ func TestCasesArePrintedAsAMatrix(t *testing.T) {
 	t.Run("a partial outage has one notation", func(t *testing.T) {
 		partial := Matrices(f, "en")[0].Tables[0].Entries[1][1].Text
 		require.Contains(t, partial, " / ")
-		for _, format := range []string{"table", "markdown", "html"} {
+		for _, format := range []string{"markdown", "html"} {
 			require.Contains(t, oneLine(render(t, format, f, Options{})), partial, format)
 		}
+		require.Contains(t, oneLine(text), strings.TrimSuffix(partial, " until repair"), "the terminal has the rest in the next line")
 	})
 
 	t.Run("a stored result gives the same", func(t *testing.T) {
@@ -95,7 +96,7 @@ func TestCasesArePrintedAsAMatrix(t *testing.T) {
 		page := string(render(t, "html", f, Options{}))
 		require.Contains(t, page, "mine: Two &lt;queues&gt;")
 		require.Contains(t, page, "&lt;leader&gt; killed")
-		require.Contains(t, page, `data-tone="stuck">all stuck`)
+		require.Contains(t, page, `data-tone="stuck">until repair`)
 		for _, r := range f.Results {
 			require.Contains(t, strings.ReplaceAll(page, "%2f", "/"), fmt.Sprintf(`href="#%s/%s"`, r.Scenario, r.System))
 			require.Equal(t, 1, strings.Count(page, fmt.Sprintf(`id="%s/%s"`, r.Scenario, r.System)))
@@ -104,7 +105,7 @@ func TestCasesArePrintedAsAMatrix(t *testing.T) {
 
 	t.Run("Markdown adds the reports of failed cases", func(t *testing.T) {
 		page := string(render(t, "markdown", f, Options{}))
-		require.Regexp(t, `^### ❌ mine: Two &lt;queues&gt;\n(?s:.*)\| +all stuck \|(?s:.*)### ❌ mine.crash`, page)
+		require.Regexp(t, `^### ❌ mine: Two &lt;queues&gt;\n(?s:.*)\| +until repair \|(?s:.*)### ❌ mine.crash`, page)
 		require.NotContains(t, page, "mine.isolated")
 	})
 
@@ -131,7 +132,7 @@ func listEntries(part MatrixTable) (rows []string) {
 	return rows
 }
 
-func TestStuckMeansDownUntilALongFaultEnds(t *testing.T) {
+func TestALongFaultIsWaitedOutOrOutlasted(t *testing.T) {
 	m := Matrices(runCases(t, `name: stuck
 duration: 90s
 streams: [{name: t, partitions: 3, producers: [{count: 3, rate: 6}], consumers: [{count: 3}]}]
@@ -149,8 +150,9 @@ cases:
 
 	rows := listEntries(m.Tables[0])
 	require.Regexp(t, `^((\d+ / )?\d+ s( \| |$)){5}`, rows[0], "it fails over, whenever the fault ends")
-	require.Regexp(t, `^\d+ s( \| writes stuck){3} \| over \d+ s$`, rows[1], "consumers of the slave are only idle")
-	require.Regexp(t, `^[0-2] / \d+ s( \| [0-2] s / stuck){3} \| [0-2] / over \d+ s$`, rows[2], "nobody can read a queue without its node")
+	require.Regexp(t, `^\d+ s( \| writes: until repair){2} \| writes: did not recover \| over \d+ s$`, rows[1], "consumers of the slave are only idle")
+	require.Regexp(t, `^[0-2] / \d+ s \| [0-2] s / until repair \| [0-2] s / writes: did not recover \| [0-2] s / did not recover \| [0-2] / over \d+ s$`,
+		rows[2], "nobody can read a queue without its node, and after the power loss one publish stays blocked")
 	require.Regexp(t, `^\d+ / 3\d s$`, m.Tables[0].Entries[0][2].Text, "all wait for the election, and one for its request timeout")
 	require.Equal(t, "3+3", m.Rows[0].Servers)
 }
@@ -165,7 +167,7 @@ func TestBothFiguresOfAnOutage(t *testing.T) {
 	words := newTable(io.Discard, &result.File{}, Options{}, unlimited)
 	for want, d := range map[string]impact.Downtime{
 		"9 / 30 s": lasting(92, 301), "0 / 3 s": lasting(2, 29), "4 s": lasting(38, 44), "10 s": lasting(94, 96),
-		"over 5 s / over 25 s": open, "over 20 s / writes stuck": stuck,
+		"over 5 s / over 25 s": open, "over 20 s / writes: until repair": stuck,
 	} {
 		require.Equal(t, want, words.wordOutage(d))
 	}
@@ -218,7 +220,7 @@ cases:
   brief: {faults: [{at: 3s, duration: 20s, action: partition, selector: primary}]}
   long: {faults: [{at: 3s, duration: 35s, action: partition, selector: primary}]}
 `, 0), "en")[0]
-	require.Regexp(t, `^2\d s \| reads stuck$`, listEntries(m.Tables[0])[0])
+	require.Regexp(t, `^2\d s \| reads: until repair$`, listEntries(m.Tables[0])[0])
 }
 
 func TestACellWithoutDowntimeTellsOtherHarm(t *testing.T) {

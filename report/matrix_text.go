@@ -29,11 +29,25 @@ func (t *table) arrangeTable(m *Matrix, index int, narrow bool) []measure {
 		}
 
 		for _, entries := range part.Entries {
-			own.cells = append(own.cells, cell{keepUnits(entries[j].Text), paints[entries[j].Tone]})
+			text := entries[j].Text
+			if narrow {
+				text = t.breakEntry(text)
+			}
+			own.cells = append(own.cells, cell{keepUnits(text), paints[entries[j].Tone]})
 		}
 		all = append(all, own)
 	}
 	return all
+}
+
+// breakEntry gives the words that end a downtime a line of their own.
+func (t *table) breakEntry(text string) string {
+	for _, end := range []string{t.say(labelUntilRepair), t.say(labelUnrecovered)} {
+		if start, found := strings.CutSuffix(text, end); found && start != "" {
+			return strings.TrimSpace(start) + "\n" + end
+		}
+	}
+	return text
 }
 
 // breakLabel breaks a label at the blank or hyphen that makes it narrowest. Chinese has neither, and breaks in the middle.
@@ -114,13 +128,16 @@ func (t *table) printBesideRates(m *Matrix, i int) bool {
 	right[0].Title = rule(first) + "\n" + rule(second)
 	right[0].cells = edited(right[0].cells, func(c *cell) { c.text = rule(c.text) })
 
-	both, padding := t.beside(slices.Concat(left, right)), t.beside(left).Width()+2-layout.Columns(m.Legend[i])
-	heading := m.Legend[i] + strings.Repeat(" ", max(0, padding)) + t.st.rule + " " + m.Legend[i+1]
-	if padding < 1 || max(both.Width(), layout.Columns(heading)) > t.width {
+	both, indent := t.beside(slices.Concat(left, right)), t.beside(left).Width()+2
+	heading := m.Legend[i]
+	if layout.Columns(heading) >= indent || both.Width() > t.width {
 		return false
 	}
 
-	t.line(t.st.paint(strong, heading))
+	for _, line := range layout.Wrap(keepUnits(m.Legend[i+1]), t.width-indent-2) {
+		t.line(t.st.paint(strong, heading+strings.Repeat(" ", indent-layout.Columns(heading))+t.st.rule+" "+line))
+		heading = ""
+	}
 	t.table(both, "", t.width)
 	t.line()
 	return true

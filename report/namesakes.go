@@ -72,6 +72,6 @@ func (t *table) remarkOnLostCheck(y *system) []string {
 		return nil
 	}
 
-	return []string{t.say("%s is met, but it counts neither skipped nor erased messages. To fail on those too, expect %s",
+	return []string{t.say("%s is met, but it counts neither skipped messages nor those lost after delivery. To fail on those too, expect %s",
 		unbroken(shown.Expectations[i].Check), unbroken(impact.Metric+" == 0"))}
 }

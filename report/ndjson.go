@@ -10,7 +10,7 @@ import (
 
 var ndjsonFormat = format{
 	Name: "ndjson",
-	doc:  "one JSON object per line, in order of virtual time: events, incidents, expectations and metrics",
+	doc:  "one JSON object per line, in order of virtual time: events, downtime, expectations and metrics",
 	Render: func(w io.Writer, f *result.File, _ Options) error {
 		e := json.NewEncoder(w)
 		e.SetEscapeHTML(false)

@@ -101,7 +101,7 @@ func (t *table) shorten(a *account, earlier []*account) {
 // sameEvents is the line that stands for the events of an earlier system.
 func (t *table) sameEvents(a *account) string {
 	if len(a.events)+len(a.harms) == 0 {
-		return t.say("the same events as in %s, without any incident", a.sameAs)
+		return t.say("the same events as in %s, without downtime or delay", a.sameAs)
 	}
 	return t.say("the same events as in %s, and:", a.sameAs)
 }

@@ -143,8 +143,8 @@ func TestAFixIsStatedOnBothSides(t *testing.T) {
 	lost := func(n int64) result.Metrics { return result.Metrics{"lost": result.Int(n)} }
 
 	for want, change := range map[string][2]result.WorstSeed{
-		"writes 50 s → 0 s, reads 25 s → partly 41 s": {{Writes: service(50, 50), Reads: service(25, 25)}, {Reads: service(0, 41)}},
-		"writes and reads 9.0 s (partly 25 s) → 10 s": {
+		"writes 50 s → 0 s, reads 25 s → partial 41 s": {{Writes: service(50, 50), Reads: service(25, 25)}, {Reads: service(0, 41)}},
+		"writes and reads 9.0 s (partial 25 s) → 10 s": {
 			{Writes: service(9, 25), Reads: service(9, 25)}, {Writes: service(10, 10), Reads: service(10, 10)},
 		},
 		"writes 50 s → 0 s; it does not prevent the loss": {{Writes: service(50, 50), Harms: lost(9)}, {Harms: lost(3)}},

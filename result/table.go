@@ -59,11 +59,11 @@ var table = []definition{
 	{"corrupted", UnitCount, less, "",
 		"Messages that were read with a wrong checksum or a damaged body."},
 	{"violations", UnitCount, less, "",
-		"Losses and anomalies that neither the configuration nor a known defect of the version explains. Every " +
+		"Losses and other outcomes of messages that neither the configuration nor a known defect of the version explains. Every " +
 			"system is expected to have none."},
 	{"problems", UnitCount, less, "",
-		"What keeps the run from being all clear: each kind of lost, expired, skipped, corrupted, erased or unread messages, an " +
-			"outage that did not end, a cluster that did not recover. Downtime that ended and duplicates do not count."},
+		"The number of problems: each kind of message that was lost, lost after delivery, expired, skipped, corrupted or unread, " +
+			"downtime that did not end, and a cluster that did not recover. Downtime that ended and duplicates do not count."},
 	{"failed_sends", UnitCount, less, "",
 		"Messages that were due to be sent but never acknowledged: rejected + unknown + not_attempted."},
 	{"weak_acks", UnitCount, less, "",
@@ -78,19 +78,20 @@ var table = []definition{
 		"Acknowledged messages that were still in a subscriber's backlog when the run ended, summed over all " +
 			"subscribers."},
 	{"writes_stopped", UnitSeconds, less, "",
-		"The longest time in which messages were due and no producer received any acknowledgement. Unlike write_outage, " +
-			"it is followed into the drain. Gaps shorter than outageThreshold and the configured waits, such as linger.ms, do not count."},
+		"Total write downtime: the longest time in which messages were due and no producer received any acknowledgement. " +
+			"Unlike write_outage, it is followed into the drain. " +
+			"Interruptions shorter than outageThreshold and the configured waits, such as linger.ms, do not count."},
 	{"deliveries_stopped", UnitSeconds, less, "",
-		"The longest time in which messages were due or waiting and no consumer received any, whether writes or reads were " +
+		"Total read downtime: the longest time in which messages were due or waiting and no consumer received any, whether writes or reads were " +
 			"at fault. It is followed into the drain, without groups that start there. " +
-			"Gaps shorter than outageThreshold and the time to process a message do not count."},
+			"Interruptions shorter than outageThreshold and the time to process a message do not count."},
 	{"writes_resumed", UnitCount, more, "",
-		"0 if no acknowledgement followed the stop that writes_stopped measures, so that its length is a lower bound; otherwise 1."},
+		"0 if no acknowledgement followed the downtime that writes_stopped measures, so that its length is a lower bound; otherwise 1."},
 	{"deliveries_resumed", UnitCount, more, "",
-		"0 if no delivery followed the stop that deliveries_stopped measures, so that its length is a lower bound; otherwise 1."},
+		"0 if no delivery followed the downtime that deliveries_stopped measures, so that its length is a lower bound; otherwise 1."},
 	{"delivery_downtime", UnitSeconds, less, "",
 		"The longest time for which a subscriber received nothing from a partition or queue: read downtime, joined with the " +
-			"idle time before and after it. Incidents of under ten messages that hit only a part of the traffic do not count."},
+			"idle time before and after it. Partial downtime that hit fewer than ten messages does not count."},
 	{"write_downtime", UnitSeconds, less, "",
 		"The longest time for which a producer's sends to a partition or queue failed or stalled. Interruptions " +
 			"within the SLO (1 s) do not count, nor does a single send that fails within it."},
@@ -106,22 +107,22 @@ var table = []definition{
 		"The longest time for which a subscriber kept consuming but lagged by more than the SLO (1 s)."},
 	{"read_idle", UnitSeconds, neither, "",
 		"The longest time for which the consumers of a partition or queue had nothing to read, because its writes were " +
-			"down or were being lost. Gaps within the SLO (1 s) do not count."},
+			"down or were being lost. Interruptions within the SLO (1 s) do not count."},
 	{"write_outage", UnitSeconds, less, "",
 		"The longest period in which a message was due to be sent and no producer received any " +
-			"acknowledgement. Gaps shorter than outageThreshold do not count. One healthy partition masks outages of the " +
+			"acknowledgement. Interruptions shorter than outageThreshold do not count. One healthy partition masks outages of the " +
 			"others: see write_downtime."},
 	{"read_outage", UnitSeconds, less, "",
 		"The longest period in which a message was waiting and no consumer in a group received " +
 			"anything, taking the maximum over all groups. See also read_downtime."},
 	{"write_outage_partial", UnitSeconds, less, "",
-		"The longest write gap of a single producer; with `route: each`, it is measured per producer and partition."},
+		"The longest write outage of a single producer; with `route: each`, it is measured per producer and partition."},
 	{"read_outage_partial", UnitSeconds, less, "",
-		"The longest read gap of one group on one partition or queue."},
+		"The longest read outage of one group on one partition or queue."},
 	{"write_unavailable", UnitSeconds, less, "",
-		"The sum of all gaps that count towards write_outage."},
+		"The sum of all outages that count towards write_outage."},
 	{"read_unavailable", UnitSeconds, less, "",
-		"The sum of all gaps that count towards read_outage."},
+		"The sum of all outages that count towards read_outage."},
 	{"write_availability", UnitPercent, more, "",
 		"100 x (1 - write_unavailable / measurement window). It depends on the length of the run, so read it " +
 			"together with the downtime."},

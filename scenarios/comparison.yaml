@@ -4,8 +4,8 @@ title:
   en: "Which of ten setups survives which failure, and are the fastest ones safe?"
   zh: "十种部署方式，各能承受哪些故障，最快的是否可靠？"
 lesson:
-  en: "Most waits are default timeouts, which you can shorten. Top rates are for one master or cluster, with default batching."
-  zh: "大多数中断时长取决于默认超时，可以调短。最大吞吐量按单个 master 或单个集群计，批量参数取默认值。"
+  en: "Most waits are default timeouts, which you can shorten. Sustainable throughput (max msg/s) is for one master or cluster, with default batching."
+  zh: "大多数中断时长取决于默认超时，可以调短。可持续吞吐量按单个 master 或单个集群计，批量参数取默认值。"
 teaches: [M10, K02, R03, R04]
 seeAlso: failover
 hardware: cloud-ssd
@@ -385,10 +385,10 @@ cases:
 
   # There are enough producers and messages in flight for the servers to be the limit; more only fill queues.
   top:
-    label: {en: "top rate", zh: "最大吞吐"}
+    label: {en: "max msg/s", zh: "可持续吞吐量"}
     title:
       en: "the most messages for one master or cluster, one for each call, with default batching"
-      zh: "单个 master 或单个集群的最大吞吐量，逐条发送，批量参数取默认值"
+      zh: "单个 master 或单个集群的可持续吞吐量，逐条发送，批量参数取默认值"
     show: rate
     maxOtherSeeds: 0
     duration: 1s
@@ -434,7 +434,7 @@ cases:
   unbatched:
     onRequest: true
     label: {en: "default batches", zh: "默认批量"}
-    title: {en: "the most messages of 1 KiB, one for each call, with default batching", zh: "1 KiB 消息的最大吞吐量，逐条发送，批量参数取默认值"}
+    title: {en: "the most messages of 1 KiB, one for each call, with default batching", zh: "1 KiB 消息的可持续吞吐量，逐条发送，批量参数取默认值"}
     show: rate
     maxOtherSeeds: 0
     duration: 2500ms
@@ -452,7 +452,7 @@ cases:
   rate:
     onRequest: true
     label: {en: "large batches", zh: "加大批量"}
-    title: {en: "the most messages of 1 KiB, in large batches where the client has them", zh: "1 KiB 消息的最大吞吐量，客户端支持时使用大批量"}
+    title: {en: "the most messages of 1 KiB, in large batches where the client has them", zh: "1 KiB 消息的可持续吞吐量，客户端支持时使用大批量"}
     show: rate
     maxOtherSeeds: 0
     duration: 500ms

@@ -123,7 +123,7 @@ func (s *Scenario) readSeeAlso(o *object) {
 		return
 	}
 	if _, hint, ok := Find(n.text); !ok {
-		o.d.failHint(n.at, "seeAlso", hint, "the library has no scenario %s; run 'mqsim list' to list them", quoted(n.text))
+		o.d.failHint(n.at, "seeAlso", hint, "there is no built-in scenario %s; run 'mqsim list' to list them", quoted(n.text))
 		return
 	}
 	s.seeAlso = n.text

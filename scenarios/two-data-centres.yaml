@@ -6,7 +6,7 @@ lesson:
     A quorum cannot be split evenly over two data centres: one of them always holds the majority. If that one fails, the
     KRaft controllers, a DLedger group and a quorum queue all stop, although the other data centre has a complete
     replica. No acknowledged message is lost, but nothing fails over. The scenario two-and-a-half-data-centres shows the
-    usual remedy.
+    usual fix.
   zh: >-
     仲裁成员无法在两个机房之间平分，总有一个机房占多数。这个机房一旦故障，即使另一个机房有完整的副本，KRaft controller、DLedger 组和仲裁队列也都会停止工作。已确认的消息不会丢失，但无法故障转移。常用的解决办法见场景 two-and-a-half-data-centres。
 teaches: [M29, B09]

@@ -40,7 +40,7 @@ func OpenPage(servers ...*Server) (*Page, error) {
 func (p *Page) serve(ctx context.Context, l net.Listener) {
 	defer close(p.over)
 	if err := p.site.Serve(ctx, l); err != nil {
-		p.servers[0].logf("the live page is no longer available: %v", err)
+		p.servers[0].logf("the web UI is no longer available: %v", err)
 	}
 }
 

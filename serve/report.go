@@ -156,7 +156,7 @@ func markLowerBounds(r *result.Result, h *history.Report) {
 		note(i18n.T("lost messages are a lower bound, because a producer asks for no acknowledgements, and no server sees what its client drops"), "lost")
 	}
 	if h.UnseenWaits {
-		note(i18n.T("the stop of writes is a lower bound, because no server sees whether a disconnected producer is idle or trying to send"),
+		note(i18n.T("the write downtime is a lower bound, because no server sees whether a disconnected producer is idle or trying to send"),
 			"write_downtime", "write_outage", "writes_stopped")
 	}
 	if slices.ContainsFunc(h.History.Stalls, func(s workload.Stall) bool { return !s.Read }) {

@@ -11,7 +11,7 @@ import (
 func Notes() string {
 	var b strings.Builder
 	b.WriteString("# Claims from study notes, checked\n\n" +
-		"Study notes repeat these statements. Each has a verdict, and most name the library scenario and the expectation that\n" +
+		"Study notes repeat these statements. Each has a verdict, and most name the built-in scenario and the expectation that\n" +
 		"show it: `mqsim run NAME` runs the scenario. `mqsim learn N` or `mqsim play N` opens [lesson](learn.md) N.\n" +
 		"`mqsim list --claims --markdown` generates this page.\n")
 	for _, broker := range Brokers {

@@ -71,7 +71,7 @@ export function openCloseUp(run, t, harmed) {
   const submit = make('button', {type: 'submit', className: 'go', textContent: say('Follow')});
   if (page.engine.canPlay) form.append(field(msg('Time or message ID'), start), field(msg('Messages'), many), submit);
   else form.append(button(say('Messages before any fault'), () => follow({}), 'go'));
-  if (run.harms.followable(Infinity)) form.append(button(say('First message of the worst harm'), () => follow({first: 'harmed'}), 'go first-harmed'));
+  if (run.harms.followable(Infinity)) form.append(button(say('First message with the worst outcome'), () => follow({first: 'harmed'}), 'go first-harmed'));
   form.onsubmit = many.onchange = e => {
     e.preventDefault();
     follow(startOf(start.value.trim()));

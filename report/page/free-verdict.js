@@ -61,7 +61,7 @@ function findVanished(run, counted) {
   if (!messages.length || run.result.model === 'rabbitmq') return [];
 
   const removal = run.sequence.steps.flatMap(s => s.effects || []).findLast(e => e.kind === 'remove' && e.messages.includes(messages[0]));
-  const text = say('Consumed, and then erased: the cluster has lost %s, which no consumer can read again.', nameMessages(messages));
+  const text = say('Lost after delivery: the cluster no longer has %s, which no consumer can read again.', nameMessages(messages));
   return [{kind: 'erased', messages, text, cause: local(removal?.text)}];
 }
 

@@ -8,7 +8,7 @@ import {along} from './lines.js';
 export const HARM_WORDS = {
   lost: n => plural(n, '%s message lost', '%s messages lost', count(n)),
   skipped: n => plural(n, '%s message skipped', '%s messages skipped', count(n)),
-  discarded: n => say('%s erased after consumption', count(n)),
+  discarded: n => say('%s lost after delivery', count(n)),
   corrupted: n => plural(n, '%s corrupted message', '%s corrupted messages', count(n)),
   failed: n => plural(n, '%s failed send', '%s failed sends', count(n)),
   weak: n => plural(n, '%s weak ack', '%s weak acks', count(n)),

@@ -28,7 +28,7 @@ async function askForSeeds() {
  */
 export function wordBlock({picture, objections = []}) {
   const others = objections.filter((/** @type {any} */ o) => !o.count).map((/** @type {any} */ o) => local(o.text));
-  if (!picture?.block) return others.length ? [say('not all clear'), ...others] : [];
+  if (!picture?.block) return others.length ? [say('the run has problems'), ...others] : [];
 
   /** @type {{figure: any, what: any, cause: any}[]} */
   const lines = picture.block.lines || [];

@@ -49,7 +49,7 @@ faults:
 #   - {at: 45s, do: restart, selector: replica, wait: in-sync}
 
 expect:
-  all: [problems == 0]               # no message is lost, skipped, erased or left unread, and every outage ends
+  all: [problems == 0]               # no message is lost, skipped or left unread, and all downtime ends
   kafka:
     - {check: write_downtime > 5s, because: the controller detects a crashed broker only when its session expires}
   rabbitmq: [write_downtime < 5s]

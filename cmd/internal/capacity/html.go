@@ -87,7 +87,7 @@ func (r *Report) curves(lang string) (charts []chart.Chart) {
 	}
 	for variants := range slices.Chunk(r.Systems, len(r.Vary.Values)) {
 		name, _ := result.SplitVariant(variants[0].Name)
-		c := chart.Chart{Title: i18n.Sprintf(lang, "%s: sustainable messages/s", name), XLabel: r.Vary.Path, Categories: r.Vary.Values}
+		c := chart.Chart{Title: i18n.Sprintf(lang, "%s: sustainable throughput (messages/s)", name), XLabel: r.Vary.Path, Categories: r.Vary.Values}
 		for x, sys := range variants {
 			for i, s := range sys.States {
 				if i == len(c.Series) {

@@ -27,8 +27,9 @@ func (a *app) capacityCommand() *cobra.Command {
 	var o capacityOptions
 	c := &cobra.Command{
 		Use:   "capacity NAME | FILE",
-		Short: a.say("find the rate that a cluster sustains, also with a broker or a zone down"),
-		Long: a.long("capacity finds the highest rate at which consumers and followers keep up and the p99 latency stays within the scenario's slo: " +
+		Short: a.say("find a cluster's sustainable throughput, also with a broker or a zone down"),
+		Long: a.long("capacity finds the sustainable throughput, the highest rate at which consumers and followers keep up " +
+			"and the p99 latency stays within the scenario's slo: " +
 			"healthy, with one broker down and with one zone down. It names the limit, the headroom over the scenario's own rate, and how long a " +
 			"broker needs to catch up after ten minutes away. The scenario's faults, operations and expectations are not used.\n\n" +
 			"Exit codes: 0 when it was measured; 1 if a cluster does not sustain the scenario's rate, or does not carry --target in every state; " +

@@ -27,9 +27,9 @@ func (a *app) compareCommand() *cobra.Command {
 		Use:   "compare --against REV PATH... | BASE.json NEW.json [BASE-AUDIT.json NEW-AUDIT.json]",
 		Short: a.say("check in CI whether a new result is worse than a baseline"),
 		Long: a.long("With --against, compare audits the configuration files and directories at a git revision and in the work tree, "+
-			"runs the scenarios among them, and prints one verdict with a table of loss, downtime and sustainable rate. "+
+			"runs the scenarios among them, and prints one verdict with a table of loss, downtime and sustainable throughput. "+
 			"It simulates both sides only if they differ. As in git, REV... is the merge base of REV and HEAD. "+
-			"The rate may fall by 25%%, or by --budget sustainable_throughput=PERCENT. A failed expectation or an invalid run in the work tree also fails. "+
+			"The throughput may fall by 25%%, or by --budget sustainable_throughput=PERCENT. A failed expectation or an invalid run in the work tree also fails. "+
 			"It takes the flags of audit, and implies --changed and --accept mqsim-accepted.txt.") + "\n\n" +
 			a.long("compare checks a new result against a baseline, for each scenario and system over all its seeds. A figure "+
 				"regresses if it is worse by more than the noise between seeds, its budget (--max-regress) and a small floor. A loss "+
@@ -241,7 +241,7 @@ func (a *app) refuseChanged(c *gate.Comparison) error {
 	}
 
 	if c.Base != c.New && slices.ContainsFunc(c.Incomparable, inLibrary) {
-		return usage("not comparable: %s\nthe baseline is from mqsim %s, and a release can change the scenarios of its library; "+
+		return usage("not comparable: %s\nthe baseline is from mqsim %s, and a release can change its built-in scenarios; "+
 			"write the baseline again with mqsim %s", changes, c.Base, c.New)
 	}
 	return usage("not comparable: %s\nto judge the effect of the change, compare with --changed", changes)

@@ -90,7 +90,7 @@ func TestWorseOutcomesOfFurtherSeeds(t *testing.T) {
 }
 
 // stuckPart finds who is stuck, without the seconds for which all were down.
-var stuckPart = regexp.MustCompile(`(/ )?[a-z ]*stuck$`)
+var stuckPart = regexp.MustCompile(`(/ )?[a-z: ]*(until repair|did not recover)$`)
 
 // isWorse reports whether more seeds change what an entry tells: a loss at all, who is down, or half as long again.
 func isWorse(e, published report.MatrixEntry) bool {

@@ -29,7 +29,7 @@ var tasks = []struct {
 	{"Run scenarios:", "run trace inspect new validate schema sweep merge"},
 	{"Test your cluster:", "audit import capacity verify"},
 	{"Test your application:", "serve fault replay"},
-	{"Gate CI:", "compare report"},
+	{"Check in CI:", "compare report"},
 }
 
 // flagDefault matches the suffix that pflag, which has no translations, appends to the description of a flag.

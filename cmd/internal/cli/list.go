@@ -21,7 +21,7 @@ func (a *app) listCommand() *cobra.Command {
 	var claims, markdown, all bool
 	c := &cobra.Command{
 		Use:     "list [BROKER | WORD]",
-		Short:   a.say("list the scenarios of the library by subject, basics first"),
+		Short:   a.say("list the built-in scenarios by subject, basics first"),
 		Example: "  mqsim list\n  mqsim list kafka\n  mqsim list disk",
 		Args:    cobra.MaximumNArgs(1),
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -105,7 +105,7 @@ func (a *app) list(pattern, word string, withIndexes bool) error {
 			return err
 		}
 		if len(problems) > 0 {
-			return fmt.Errorf("the library is broken:\n%w", problems)
+			return fmt.Errorf("the built-in scenarios are broken:\n%w", problems)
 		}
 		brokers = append(brokers, brokersIn(s)...)
 		if isAbout(s, word) {

@@ -61,7 +61,7 @@ var plantedHarms = map[result.ObjectionKind]plantedHarm{
 	"skipped":   {plantMessages(result.Harm{Kind: result.HarmSkipped}), `messages skipped|` + inTableOfLosses},
 	"corrupted": {plantMessages(result.Harm{Kind: result.HarmCorrupted}), `messages corrupted`},
 	"phantom":   {plantMessages(result.Harm{Kind: result.HarmPhantom}), `messages delivered although rejected`},
-	"discarded": {plantMessages(result.Harm{Kind: result.HarmDiscarded}), `messages erased after consumption|erased\D* 0–2`},
+	"discarded": {plantMessages(result.Harm{Kind: result.HarmDiscarded}), `messages lost after delivery|lost after\D* 0–2`},
 	"waiting":   {plantMessages(result.Harm{Kind: result.HarmWaiting}), `messages still unread|unread\D* 0–2`},
 
 	"writes-unrecovered": {plantOutage(result.WriteSide), `(?i)(writes|, and) had not recovered at the end`},

@@ -20,8 +20,8 @@ func (a *app) playCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "play [LESSON, or NAME or FILE ...]",
 		Short: a.say("watch in the browser how clusters handle the same failure, and inject your own faults"),
-		Long: a.long("Serves a page on localhost, prints its address and opens the browser. " +
-			"On the page you can watch simulated runs, kill machines, cut links and change settings, then copy the result as a scenario for 'mqsim run'. " +
+		Long: a.long("Serves the web UI on localhost, prints its address and opens the browser. " +
+			"There you can watch simulated runs, kill machines, cut links and change settings, then copy the result as a scenario for 'mqsim run'. " +
 			"Your progress is saved, and shared with 'mqsim learn'. The server reads only the scenario files that you name. Press Ctrl-C to stop it."),
 		Example:           "  mqsim play\n  mqsim play 3\n  mqsim play comparison\n  mqsim play primary-isolated\n  mqsim play my.yaml --no-open --port 8080",
 		Args:              cobra.ArbitraryArgs,
@@ -95,7 +95,7 @@ func (a *app) withLanguage(url string) string {
 // staticPage writes the folder for a web host. What it does meanwhile is told on standard error.
 func (a *app) staticPage(c *cobra.Command, args []string, dir string) error {
 	if len(args) > 0 || a.caseName != "" {
-		return usage("--static takes no scenarios: the site contains the library, and the page can open other files")
+		return usage("--static takes no scenarios: the site contains the built-in scenarios, and can open other files")
 	}
 	if dir == "" {
 		return usage("--static needs a directory name")

@@ -31,7 +31,7 @@ func (r *rendering) register(a *app, c *cobra.Command) {
 	r.registerOutputs(a, c, report.FormatNames())
 	fs := c.Flags()
 	fs.BoolVar(&r.summary, "summary", false, a.say("omit time series, roles and events from the JSON output"))
-	fs.BoolVar(&r.timeline, "timeline", false, a.say("show each system's events, and all harms with their causes"))
+	fs.BoolVar(&r.timeline, "timeline", false, a.say("show each system's events, and what happened to messages and why"))
 	fs.BoolVarP(&r.verbose, "verbose", "v", false, a.say("show the timeline, and also latency, guarantees, configuration and assumptions"))
 }
 

@@ -47,7 +47,7 @@ func (a *app) runCommand() *cobra.Command {
 		Use:   "run [NAME or FILE ...]",
 		Short: a.say("run scenarios on every system they list and compare the results"),
 		Long: a.long("run executes each scenario on every system that the scenario lists and reports what happened. " +
-			"An argument that contains a slash or ends in .yaml is treated as a file; any other is the name of a library " +
+			"An argument that contains a slash or ends in .yaml is treated as a file; any other is the name of a built-in " +
 			"scenario."),
 		Example: `  mqsim run failover
   mqsim run failover --timeline
@@ -79,7 +79,7 @@ func (a *app) runCommand() *cobra.Command {
 	fs.BoolVar(&o.picture, "picture", false, a.say("include playback data in JSON: the state of replicas and connections over time"))
 	fs.BoolVarP(&o.quiet, "quiet", "q", false, a.say("show neither progress nor warnings"))
 	o.advice = choice{value: "quick", words: []string{"off", "quick", "full"}}
-	fs.Var(&o.advice, "advice", a.say("look for mitigations and test them: off, quick (one mitigation per system, if there are at most 12 runs) or full"))
+	fs.Var(&o.advice, "advice", a.say("look for fixes and test them: off, quick (one fix per system, if there are at most 12 runs) or full"))
 	mustComplete(c, "advice", o.advice.words)
 	must(c, "systems", a.systemsFlag)
 	must(c, "set", a.setFlag)
@@ -314,7 +314,7 @@ func (a *app) applyVariation(c *cobra.Command, o *runOptions, opt *runner.Option
 	case len(o.vary) > 1:
 		return usage("--vary takes one key; for a second one, add systems with `like:` to the scenario")
 	case c.Flags().Changed("advice") && opt.Advice != runner.NoAdvice:
-		return usage("--vary does not look for mitigations; choose one value with --set")
+		return usage("--vary does not look for fixes; choose one value with --set")
 	}
 	if opt.Vary, err = scenarios.ParseVariation(o.vary[0]); err != nil {
 		return usage("%w", err)

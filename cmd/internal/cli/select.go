@@ -37,7 +37,7 @@ func choose(args []string, pattern string, library []string) ([]target, error) {
 		case slices.ContainsFunc(study.Questions(), func(q study.Question) bool { return strings.EqualFold(q.ID, arg) }):
 			return nil, usage("%s is a question, not a scenario; 'mqsim explain %s' answers it and lists related scenarios", arg, arg)
 		default:
-			return nil, usage("no scenario %q in the library%s; run 'mqsim list' to see them, or give a file path that has a slash or ends in .yaml",
+			return nil, usage("no built-in scenario %q%s; run 'mqsim list' to see them, or give a file path that has a slash or ends in .yaml",
 				arg, didYouMean(arg, append(yamlFilesIn(""), library...)))
 		}
 	}
@@ -61,7 +61,7 @@ func choose(args []string, pattern string, library []string) ([]target, error) {
 	case pattern != "":
 		return nil, exit.Errorf(exit.Nothing, "nothing matches -k %s", pattern)
 	}
-	return nil, exit.Errorf(exit.Nothing, "nothing selected: specify scenarios or files, or use -k PATTERN; 'mqsim list' shows the library")
+	return nil, exit.Errorf(exit.Nothing, "nothing selected: specify scenarios or files, or use -k PATTERN; 'mqsim list' shows the built-in scenarios")
 }
 
 func isFile(arg string) bool {

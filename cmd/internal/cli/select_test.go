@@ -28,7 +28,7 @@ func TestChoose(t *testing.T) {
 		{pattern: "nope", code: codeNothing, err: "nothing matches -k nope"},
 		{args: []string{"acks-ladder"}, pattern: "crash", code: codeNothing, err: "nothing matches"},
 		{args: []string{"primary-crsh"}, code: codeUsage, err: "did you mean primary-crash?"},
-		{args: []string{"zzz"}, code: codeUsage, err: `no scenario "zzz" in the library; `},
+		{args: []string{"zzz"}, code: codeUsage, err: `no built-in scenario "zzz"; `},
 		{pattern: "[", code: codeUsage, err: "-k ["},
 	} {
 		got, err := choose(c.args, c.pattern, library)

@@ -40,7 +40,7 @@ func (a *app) sweepCommand() *cobra.Command {
 		Use:   "sweep [NAME or FILE ...]",
 		Short: a.say("run many seeds and report probabilities with confidence intervals"),
 		Long: a.long("Runs scenarios with many seeds. It reports the probability of message loss with its 95 %% confidence " +
-			"interval, percentiles of loss and downtime, and every anomaly with its cause.\n\n" +
+			"interval, percentiles of loss and downtime, and what else happened to messages and why.\n\n" +
 			"--results stores each run as a line of JSON. Repeating the command resumes the sweep or adds seeds. " +
 			"--shard I/N runs one part of the work, and merge combines the parts. The results do not depend on -j.\n\n" +
 			"--random generates a scenario from each seed: a cluster, a workload and a schedule of faults that leaves a " +

@@ -34,7 +34,7 @@ func (a *app) traceCommand() *cobra.Command {
 		Use:   "trace SCENARIO [--message ID]",
 		Short: a.say("trace one message: where it was stored, acknowledged and removed"),
 		Long: a.long("Runs the scenario again and follows one message. Tracing does not change the run, so the trace hash stays the same. "+
-			"Without --message and --at, it follows the first message of the run's worst harm, and ends with the cause.") +
+			"Without --message and --at, it follows the first message with the run's worst outcome, and ends with the cause.") +
 			"\n\n" + a.long("It prints the requests as a sequence diagram. For the ID of a message, the default is a table of its replicas."),
 		Example: "  mqsim trace acks-ladder --systems kafka-acks1\n  mqsim trace acks-ladder --systems kafka-acks1 --message p2-1900\n" +
 			"  mqsim trace one-message --systems kafka --at 2s --count 2",

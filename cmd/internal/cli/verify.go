@@ -49,7 +49,7 @@ func (a *app) verifyCommand() *cobra.Command {
 	fs := c.Flags()
 	fs.BoolVar(&o.fetch, "fetch", false, a.say("download missing brokers into the user's cache, with Maven or micromamba"))
 	fs.StringArrayVar(&o.homes, "home", nil, a.say("use the broker that is installed in `DIR` (repeatable)"))
-	fs.BoolVar(&o.dryRun, "dry-run", false, a.say("show the plan; start and download nothing"))
+	fs.BoolVar(&o.dryRun, "dry-run", false, a.say("show the steps; start and download nothing"))
 	fs.StringVar(&o.keep, "keep", "", a.say("keep configuration, logs and history in `DIR`, which must be new or empty"))
 	fs.Var(&o.seeds, "seeds", a.say("predict with these seeds"))
 	fs.StringSliceVar(&o.systems, "systems", nil, a.say("run only the systems `A,B`"))

@@ -310,7 +310,7 @@ func (inv *Inventory) Scenario(files []File, lang string) *Page {
 	}
 	p.Add(0, "", "", Place{})
 	p.Add(0, "expect:", "", Place{})
-	p.Add(1, "all: [problems == 0]", say(lang, "no message is lost, skipped, erased or left unread, and every outage ends"), Place{})
+	p.Add(1, "all: [problems == 0]", say(lang, "no message is lost, skipped or left unread, and all downtime ends"), Place{})
 	return p
 }
 

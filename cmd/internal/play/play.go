@@ -301,11 +301,12 @@ func load(file string, text []byte, systems []string) (*scenarios.Scenario, erro
 // affordable refuses what would keep the page waiting, or take the machine's memory.
 func affordable(sc *scenarios.Scenario, systems []string) error {
 	if long := time.Duration(sc.Duration); long > maxLength {
-		return i18n.Errorf("the load lasts %v; the page can play at most %v", long, maxLength)
+		return i18n.Errorf("the load lasts %v; the web UI can play at most %v", long, maxLength)
 	}
 	n := 0
 	refuse := func(name string, messages, memory int64) error {
-		return i18n.Errorf("%s would send about %s messages and use %d MiB of memory; the page's limits are %s messages and %d MiB. Lower the rate or the duration, or use mqsim run",
+		return i18n.Errorf("%s would send about %s messages and use %d MiB of memory; the web UI's limits are %s messages and %d MiB. "+
+			"Lower the rate or the duration, or use mqsim run",
 			name, i18n.Number(messages), memory>>20, i18n.Number(maxMessages), maxMemory>>20)
 	}
 	for _, sys := range sc.Systems {
@@ -315,7 +316,7 @@ func affordable(sc *scenarios.Scenario, systems []string) error {
 		n++
 		e := runner.EstimateOf(sc, sys)
 		if e.Oversized() {
-			return i18n.Errorf("%s is too large for the page, because %s. Make the cluster smaller, or use mqsim run --no-limit",
+			return i18n.Errorf("%s is too large for the web UI, because %s. Make the cluster smaller, or use mqsim run --no-limit",
 				sys.Name, e.Quadratic.Cause)
 		}
 		if due := max(e.Messages, wanted(sc, sys)); due > maxMessages || e.Memory > maxMemory {
@@ -323,7 +324,7 @@ func affordable(sc *scenarios.Scenario, systems []string) error {
 		}
 	}
 	if n > maxSystems {
-		return i18n.Errorf("%d systems are selected; the page can show at most %d", n, maxSystems)
+		return i18n.Errorf("%d systems are selected; the web UI can show at most %d", n, maxSystems)
 	}
 	return nil
 }

@@ -145,7 +145,7 @@ func TestRefusals(t *testing.T) {
 		require.Equal(t, want, inEnglish{got.Line, got.Column, got.Text.En}, request)
 	}
 	a, _ := ask(t, `{"scenario": "free-kafka", "edits": [{"set": {"key": "workload.producerRate", "value": 2000000}}]}`)
-	require.Contains(t, a.Problems[0].Text.En, "the page's limits are 4,000,000 messages")
+	require.Contains(t, a.Problems[0].Text.En, "the web UI's limits are 4,000,000 messages")
 }
 
 // A preview is quick and says that it is one; it has the same faults and stories of nearly the same length.

@@ -61,6 +61,6 @@ func TestOtherSeedsNameNoMetricByItsKey(t *testing.T) {
 	f, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{sc}, OtherSeeds: 9})
 	require.NoError(t, err)
 	line := report.FindingsOfSeeds(f)[0].Lines[0].En
-	require.Contains(t, line, "deliveries stopped")
+	require.Contains(t, line, "read downtime")
 	require.NotContains(t, line, "e2e_max")
 }

@@ -56,7 +56,7 @@ func (s *single) serve(ctx context.Context) (failure, err error) {
 		p.Address("ca", s.ca)
 	}
 	if page, err := serve.OpenPage(s.servers...); err != nil {
-		p.Note(i18n.Textf("the live page is not available: %v", err))
+		p.Note(i18n.Textf("the web UI is not available: %v", err))
 	} else {
 		defer page.Close()
 		ready.Page = page.URL()

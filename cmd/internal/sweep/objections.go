@@ -33,7 +33,7 @@ func (c *Column) countObjections(l *Line) {
 }
 
 func (s *Summary) tabulateObjections(scenario string, say language) [][]string {
-	rows := [][]string{say.row("system", "not all clear", "runs", "first seed")}
+	rows := [][]string{say.row("system", "problem", "runs", "first seed")}
 	for _, c := range s.of(scenario) {
 		for _, t := range c.Objections {
 			rows = append(rows, []string{c.System, say.text(impact.FindGround(t.Kind).Label), fmt.Sprint(t.Runs), fmt.Sprint(t.First)})
@@ -45,7 +45,7 @@ func (s *Summary) tabulateObjections(scenario string, say language) [][]string {
 // conclude returns the last sentence of a sweep without findings.
 func (s *Summary) conclude(say language) string {
 	if slices.ContainsFunc(s.Columns, func(c *Column) bool { return len(c.Objections) > 0 }) {
-		return say.text("No run violated a guarantee or an invariant, but not every run is all clear.")
+		return say.text("No run violated a guarantee or an invariant, but some runs had problems.")
 	}
 	return say.text("No run violated a guarantee or an invariant, and every cluster recovered.")
 }

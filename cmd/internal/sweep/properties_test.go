@@ -196,9 +196,9 @@ func checkGreen(t *testing.T, runs []observation, file *result.File) {
 			assert.False(t, strings.Contains(renderReport(t, file, format, "en"), green), "%s is green despite seed %d: %v", format, o.Seed, harms)
 			assert.False(t, strings.Contains(renderReport(t, file.Baseline(), format, "en"), green), "the baseline is green despite seed %d: %v", o.Seed, harms)
 		}
-		assert.Contains(t, summarize(t, o.Result), "not all clear", "seed %d: %v", o.Seed, harms)
+		assert.Regexp(t, `system\W+problem\W+runs`, summarize(t, o.Result), "seed %d: %v", o.Seed, harms)
 		assert.NotContains(t, summarize(t, o.Result), "every cluster recovered", "seed %d", o.Seed)
-		assert.True(t, strings.Contains(renderReport(t, file, "junit", "en"), "Not all clear"), "junit is silent despite seed %d: %v", o.Seed, harms)
+		assert.True(t, strings.Contains(renderReport(t, file, "junit", "en"), "Problems: "), "junit is silent despite seed %d: %v", o.Seed, harms)
 	}
 }
 

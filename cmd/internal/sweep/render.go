@@ -69,7 +69,7 @@ func (s *Summary) text(w io.Writer, say language, markdown bool) error {
 		}
 		for _, c := range s.of(name) {
 			if s.Random && len(c.Unreached) > 0 {
-				b.WriteString(say.text("%s: these anomalies are possible with some configurations, but did not occur in any run: %s",
+				b.WriteString(say.text("%s: these outcomes are possible with some configurations, but did not occur in any run: %s",
 					c.System, i18n.Names(c.Unreached)) + "\n\n")
 			}
 			if s.Random && len(c.Probed)+len(c.Unprobed) > 0 {
@@ -159,7 +159,7 @@ func (s *Summary) quantiles(scenario, metric string, say language) [][]string {
 }
 
 func (s *Summary) anomalies(scenario string, say language) [][]string {
-	rows := [][]string{say.row("system", "anomaly", "class", "attributed to", "runs", "messages", "first seed")}
+	rows := [][]string{say.row("system", "outcome", "class", "attributed to", "runs", "messages", "first seed")}
 	for _, c := range s.of(scenario) {
 		for _, t := range c.Anomalies {
 			rows = append(rows, []string{c.System, t.Cause, say.text(classNames[t.Class]), say.text(i18n.Msg(t.By)),

@@ -20,8 +20,8 @@ type Criterion struct {
 
 // Criteria are the metrics that decide a verdict, in the order of reports.
 var Criteria = []Criterion{
-	{"writes_stopped", "writes stopped", true, 1},
-	{"deliveries_stopped", "deliveries stopped", true, 1},
+	{"writes_stopped", "total write downtime", true, 1},
+	{"deliveries_stopped", "total read downtime", true, 1},
 	{"write_downtime", "write downtime", true, 1},
 	{"read_downtime", "read downtime", true, 1},
 	{"read_lagging", "consumer lag", true, 1},

@@ -31,6 +31,8 @@ type Downtime struct {
 	StoppedAtEnd bool
 	// Writes and Reads say who was stuck: down until a long fault ended. That claims no cause.
 	Writes, Reads Reach
+	// OpenWrites and OpenReads say who of these was still down when a run ended.
+	OpenWrites, OpenReads Reach
 }
 
 // LongFault is from when on a fault outlasts an ordinary failover. Service that returns after a shorter one may not have waited for it.
@@ -46,7 +48,14 @@ func MeasureDowntime(runs ...*result.Result) (d Downtime) {
 			d.Longest.Open = d.Longest.Open || s.Down.Open || d.StoppedAtEnd
 			d.Stopped = max(d.Stopped, s.Stopped.Length)
 		}
-		d.Writes, d.Reads = max(d.Writes, measureStuck(r, result.WriteSide)), max(d.Reads, measureStuck(r, result.ReadSide))
+
+		all := slices.Concat(r.Incidents, listLostReads(r))
+		d.Writes = max(d.Writes, measureStuck(r, all, result.WriteSide))
+		d.Reads = max(d.Reads, measureStuck(r, all, result.ReadSide))
+
+		open := slices.DeleteFunc(all, func(in result.Incident) bool { return !IsOpen(&in) })
+		d.OpenWrites = max(d.OpenWrites, measureStuck(r, open, result.WriteSide))
+		d.OpenReads = max(d.OpenReads, measureStuck(r, open, result.ReadSide))
 	}
 	return d
 }
@@ -64,9 +73,8 @@ func FindMostDown(runs []*result.Result) *result.Result {
 	return slices.MaxFunc(runs, func(a, b *result.Result) int { return MeasureDowntime(a).Compare(MeasureDowntime(b)) })
 }
 
-func measureStuck(r *result.Result, side result.Side) (reach Reach) {
+func measureStuck(r *result.Result, incidents []result.Incident, side result.Side) (reach Reach) {
 	stopped, measured := r.Metrics[stopMetrics[side]+"_stopped"]
-	incidents := slices.Concat(r.Incidents, listLostReads(r))
 	for i := range incidents {
 		in := &incidents[i]
 		if !measured || in.Kind != result.Down || IsStray(in) || (in.Side != side && !isOffline(in)) {

@@ -60,7 +60,7 @@ var phrases = map[result.HarmKind][2]i18n.Msg{
 	result.HarmSkipped:   {"%s message skipped", "%s messages skipped"},
 	result.HarmCorrupted: {"%s message corrupted", "%s messages corrupted"},
 	result.HarmPhantom:   {"%s message delivered although rejected", "%s messages delivered although rejected"},
-	result.HarmDiscarded: {"%s message erased after consumption", "%s messages erased after consumption"},
+	result.HarmDiscarded: {"%s message lost after delivery", "%s messages lost after delivery"},
 	result.HarmFailed:    {"%s send failed", "%s sends failed"},
 	result.HarmWeak:      {"%s message weakly acknowledged", "%s messages weakly acknowledged"},
 	result.HarmWaiting:   {"%s message still unread at the end", "%s messages still unread at the end"},

@@ -41,7 +41,7 @@ var Grounds = []Ground{
 	defineHarm(result.HarmSkipped, "messages are skipped"),
 	defineHarm(result.HarmCorrupted, "messages are corrupted"),
 	defineHarm(result.HarmPhantom, "messages are delivered although rejected"),
-	defineHarm(result.HarmDiscarded, "a failure erases messages that were already consumed"),
+	defineHarm(result.HarmDiscarded, "messages are lost after delivery"),
 	{Kind: NeverReturned, Label: "a client never returns", find: findAbsences},
 	{Kind: Missed, Label: "a subscriber misses messages", find: findMisses},
 	defineOutage(WritesUnrecovered, result.WriteSide, "writes had not recovered at the end"),

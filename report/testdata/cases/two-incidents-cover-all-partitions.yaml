@@ -10,4 +10,4 @@ x-must:
   - {metric: deliveries_stopped, value: 300..}
 x-must-not:
   - {side: write}
-  - {text: partly}
+  - {text: partial}

@@ -92,5 +92,5 @@ var Keys = List{
 	{"maxOtherSeeds", "The most other seeds, from 0 to 9, with which a costly scenario is repeated by default. --other-seeds overrides it."},
 	{"assumed", "The parts of the scenario that are guesses: hardware (the profile), load or partitions; in a system, version. `import` writes the list, " +
 		"`capacity` marks them, and `verify` may replace the version."},
-	{"seeAlso", "The name of a library scenario that the report recommends as the next one to run."},
+	{"seeAlso", "The name of a built-in scenario that the report recommends as the next one to run."},
 }

@@ -28,7 +28,7 @@ const (
 	editionsDir = "cmd/internal/play/editions"
 )
 
-// realCase is a stored run. Those of library scenarios are entries of cases.yaml.
+// realCase is a stored run. Those of built-in scenarios are entries of cases.yaml.
 type realCase struct {
 	File, Again, System, Case string
 	Differs                   exempt.Table // by metric

@@ -118,7 +118,7 @@ var (
 		differs:       {En: "the loss contradicts the table", Zh: "丢失情况与表中不符"},
 	}
 	downtimeWords = map[agreement]i18n.Text{
-		notReproduced: {En: "stuck clients, a race, were not reproduced", Zh: "客户端未自愈属于竞态，未复现"},
+		notReproduced: {En: "downtime for the whole fault, a race, was not reproduced", Zh: "故障期间始终中断属于竞态，未复现"},
 		differs:       {En: "the downtime contradicts the table", Zh: "中断情况与表中不符"},
 	}
 )
@@ -168,7 +168,7 @@ func wordRange(show result.Show, all []cellFigures) i18n.Text {
 
 	pattern := i18n.Text{En: "down %s / %s and %s", Zh: "中断 %s / %s，%s"}
 	if slices.ContainsFunc(all, func(f cellFigures) bool { return f.Stuck > impact.None }) {
-		pattern = i18n.Text{En: "stuck, down %s / %s and %s", Zh: "未自愈，中断 %s / %s，%s"}
+		pattern = i18n.Text{En: "down for the whole fault, %s / %s and %s", Zh: "故障期间始终中断，%s / %s，%s"}
 	}
 	return format(pattern, span("writes_stopped", func(f cellFigures) result.Number { return f.Stopped }),
 		span("write_downtime", func(f cellFigures) result.Number { return f.Longest }), text)

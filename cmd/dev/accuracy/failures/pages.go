@@ -66,7 +66,7 @@ func withSection(page, name, content string) (string, error) {
 	return before + begin + content + end + after, nil
 }
 
-// recordsOf returns what mqsim show says about the runs of library scenarios. A run says nothing about a scenario that has changed since.
+// recordsOf returns what mqsim show says about the runs of built-in scenarios. A run says nothing about a scenario that has changed since.
 func recordsOf(cases []*realCase) (records []verify.Record) {
 	for _, c := range sliceutil.Filter(cases, func(c *realCase) bool { return c.seed == 0 && c.edition == "" && c.matchesPlan() }) {
 		records = append(records, verify.Record{Scenario: c.report.Scenario, System: c.stored.Name, Broker: c.stored.Model + " " + c.stored.Version,
@@ -98,14 +98,14 @@ func ofBroker(cases []*realCase, name string) []*realCase {
 
 // scoreSection returns the section of docs/fidelity.md.
 func scoreSection(cases []*realCase) string {
-	return scoreHead + scoreRow("library and random scenarios", blindRuns(cases)) +
+	return scoreHead + scoreRow("built-in and random scenarios", blindRuns(cases)) +
 		scoreRow("of these: random ones on current broker versions", blindRuns(newestRound.casesOf(cases))) +
 		scoreRow("of these: mirrored queues, with a fault that ends near its detection", blindRuns(splitSeeds.casesOf(cases)))
 }
 
 // detailsSection returns the blind scores by round, broker and metric.
 func detailsSection(cases []*realCase) string {
-	table := scoreHead + scoreRow("library scenarios", blindRuns(sliceutil.Filter(cases, func(c *realCase) bool { return c.seed == 0 })))
+	table := scoreHead + scoreRow("built-in scenarios", blindRuns(sliceutil.Filter(cases, func(c *realCase) bool { return c.seed == 0 })))
 	for _, r := range rounds {
 		table += scoreRow(fmt.Sprintf("random, seeds %d to %d", r.from, r.to), blindRuns(r.casesOf(cases)))
 	}
@@ -126,7 +126,8 @@ func runsSection(cases []*realCase) string {
 		b.WriteString("\n")
 	}
 	calm := sliceutil.Filter(conclusive(cases), func(c *realCase) bool { return len(c.Differs) == 0 })
-	fmt.Fprintf(&b, "## Surprises that remain\n\nGiven the real leaders and boot times, the models have no surprise in **%d of %d** runs. "+
+	fmt.Fprintf(&b, "## Figures that remain outside the predicted range\n\n"+
+		"Given the real leaders and boot times, every figure is in the predicted range in **%d of %d** runs. "+
 		"That score is not blind, because the models were corrected from most of these runs.\n\n", len(calm), len(conclusive(cases)))
 	for _, c := range cases {
 		for _, metric := range slices.Sorted(maps.Keys(c.Differs)) {

@@ -116,7 +116,7 @@ func perfect(runs []comparison) (all []comparison) {
 
 func percent(part, whole int) int { return (200*part + whole) / (2 * max(whole, 1)) }
 
-const scoreHead = "| runs | without a surprise | a perfect model | loss or no loss is right | medians within 25 % | a perfect model |\n" +
+const scoreHead = "| runs | within the predicted range | a perfect model | loss or no loss is right | medians within 25 % | a perfect model |\n" +
 	"|---|--:|--:|--:|--:|--:|\n"
 
 // scoreRow returns a row below scoreHead.
@@ -128,7 +128,7 @@ func scoreRow(name string, runs []comparison) string {
 
 // scoreMetrics returns a table with a row for each metric.
 func scoreMetrics(runs []comparison) string {
-	table := "| metric | figures that are not zero | surprises | medians within 25 % | a perfect model |\n|---|--:|--:|--:|--:|\n"
+	table := "| metric | figures that are not zero | outside the predicted range | medians within 25 % | a perfect model |\n|---|--:|--:|--:|--:|\n"
 	for _, f := range verify.Criteria {
 		figures := slices.DeleteFunc(slices.Concat(runs...), func(e estimate) bool { return e.metric != f.Metric || !e.affected() })
 		affected := len(figures)
@@ -171,5 +171,5 @@ func scoreToday(ctx context.Context, cases []*realCase) (string, error) {
 		}
 	}
 	table := scoreHead + scoreRow("blind", blindRuns(cases)) + scoreRow("today's models, with the real roles and boot times", today)
-	return table + "\n" + scoreMetrics(today) + "\nToday's surprises:\n" + surprises.String(), nil
+	return table + "\n" + scoreMetrics(today) + "\nOutside the predicted range today:\n" + surprises.String(), nil
 }
