@@ -3,8 +3,8 @@
 // A plan adds a light load to a cluster (plan.go, load.go), on the weakest kinds of its partitions or queues (kinds.go,
 // weakest.go, limits.go). The audit runs it without a fault, and then with each failure (failures.go, timing.go), and reads what
 // clients suffered from the ledger of each run (outcome.go). Every loss, every long outage and every other
-// objection (objections.go) is a problem. Package advice verifies the model's fixes against one problem at a time, each on top
-// of those before it (search.go, change.go). What these fixes leave can get a migration (migrations.go). A mitigation and the
+// objection (objections.go) is a problem. The model's fixes (candidates.go) are tested against one problem at a time (verify.go),
+// each on top of those before it (search.go, change.go). What these fixes leave can get a migration (migrations.go). A mitigation and the
 // problems that it solves make a finding (findings.go, fixes.go). Others follow from the files alone (facts.go, defects.go).
 //
 // It may import importer, exit, limits and the packages outside cmd.

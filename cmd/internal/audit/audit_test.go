@@ -120,8 +120,9 @@ func TestFindings(t *testing.T) {
 			files: rocketGroups("brokerRole=ASYNC_MASTER\nflushDiskType=ASYNC_FLUSH\n"),
 			want: []string{
 				"A master loses its disk -> brokerRole=SYNC_MASTER, inSyncReplicas=2, " + onlySendOK, "A master loses power -> flushDiskType=SYNC_FLUSH",
+				"A master crashes -> ", // in controller mode, a power loss would make a group skip a message
 				"Rolling restart -> pollNameServerInterval=5000 in the producers, pollNameServerInterval=5000 in the consumers",
-				"A master crashes -> enableControllerMode=true, controllerAddr=<all controllers>, allAckInSyncStateSet=true, 2 slaves per master",
+				"A master freezes -> ", "A master is partitioned -> ", "Rolling restart -> ",
 			},
 			slow: true,
 		},

@@ -139,7 +139,6 @@ func TestOutcomeTellsObjectionsFromLossesAndOutages(t *testing.T) {
 	for s, family := range map[symptom]symptom{skipped: lost, unready: writes, joins: writes, firstObjection: firstObjection, next: next} {
 		require.Equal(t, family, s.family())
 		require.Equal(t, family == writes, s.isOutage())
-		require.Equal(t, s >= firstObjection, s.metric() == "corrupted")
 	}
 	require.True(t, (&failure{lossOnly: true}).intolerable(firstObjection, impact{size: 1}))
 }

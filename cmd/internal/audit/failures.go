@@ -11,8 +11,9 @@ import (
 
 // The IDs of the failures that are treated specially.
 const (
-	healthyID = "start"
-	rollingID = "rolling"
+	healthyID     = "start"
+	rollingID     = "rolling"
+	briefFreezeID = "freezes-briefly"
 )
 
 // failure is one thing that can happen to a cluster, or nothing at all.
@@ -167,10 +168,12 @@ func (p *plan) splitBrain(id string, text result.Text, action string, machine []
 	return f
 }
 
-// briefFreeze returns a freeze of a leader, with which package advice tries a shorter failure detector.
+// briefFreeze returns a freeze of a leader that just outlasts a failure detector. With a shorter detector it causes a failover,
+// and the broker that resumes may still act as the leader.
 func (p *plan) briefFreeze(length sim.Time) *failure {
 	seconds := int((length + sim.Second - 1) / sim.Second)
-	return &failure{id: "freezes-briefly", faults: []fault{freeze(p.victims[0])}, seconds: failsAt + seconds, lossOnly: true}
+	return &failure{id: briefFreezeID, text: i18n.Textf("%s freezes for %d s", p.leaderNoun(), seconds),
+		faults: []fault{freeze(p.victims[0])}, seconds: failsAt + seconds, lossOnly: true}
 }
 
 // coordinatorFailures returns the failures of the servers that lead no partition.

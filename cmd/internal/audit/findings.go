@@ -111,9 +111,9 @@ func (s *study) unsolvedFindings() (out []auditrecord.Finding) {
 		if slices.ContainsFunc(s.fixes, func(x *fix) bool { return leading(x.problems()).failure == first.failure }) && first.symptom.isOutage() {
 			f.Aspect = i18n.T("what the fixes leave")
 		}
-		f.Note = i18n.T("None of the simulated changes helps.")
+		f.Note = s.wordNoFix(group)
 		if s.failures[first.failure].zone && len(p.zones()) < 3 {
-			f.Note = i18n.T("None of the simulated changes helps. A majority survives the failure of any zone only with three zones.")
+			addNote(&f, i18n.T("A majority survives the failure of any zone only with three zones."))
 		}
 		cause := parseChange(first.cause().Setting)
 		addNote(&f, p.versionNote(cause.section, cause.name, f.Settings))

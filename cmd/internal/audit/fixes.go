@@ -51,7 +51,8 @@ func (s *study) fixFinding(x *fix) auditrecord.Finding {
 	}
 
 	if f.Plan != nil {
-		f.Change, f.Note = append(f.Change, p.spellRestoredFactors(x.plan)...), x.advice.Note
+		f.Change = append(f.Change, p.spellRestoredFactors(x.plan)...)
+		f.Note = x.declared.Only(migration.Select(x.declared.Set)).Note // the notes of its settings are steps on a running cluster
 		return f
 	}
 	f.Where, f.Note = s.withRestart(p.locate(x.edits)), x.declared.Note
@@ -150,20 +151,37 @@ func (x *fix) wordSavedMessages() result.Text {
 }
 
 // sideEffects name the metrics whose rise the table of failures does not show.
-var sideEffects = map[string]i18n.Msg{
-	"p50":          "the median send takes longer in this failure",
-	"failed_sends": "more sends fail during the failure",
-	"weak_acks":    "more sends get a status other than SEND_OK during the failure",
-	"duplicates":   "the failure causes more duplicates",
-	"reordered":    "the failure reorders more messages",
+var sideEffects = []struct {
+	metric string
+	text   i18n.Msg
+}{
+	{"failed_sends", "more sends fail during the failure"},
+	{"weak_acks", "more sends get a status other than SEND_OK during the failure"},
+	{"reordered", "the failure reorders more messages"},
+	{"duplicates", "the failure causes more duplicates"},
+	{"p50", "the median send takes longer in this failure"},
+}
+
+// raises reports whether a mitigation raises a metric by more than a fifth over the seeds that have tested it, and lowers it with none.
+func (m *mitigation) raises(metric string) bool {
+	var total, rise result.Number
+	for i := range m.after {
+		before, after := m.before[i].runs[0].Metrics[metric], m.after[i].runs[0].Metrics[metric]
+		if !m.before[i].unplayed.IsZero() || before.IsNever() || after < before {
+			return false
+		}
+		total += before
+		rise += after - before
+	}
+	return rise > total/5
 }
 
 // wordCost returns the trade-off of a fix, and what it makes worse over the seeds.
 func (s *study) wordCost(x *fix) result.Text {
-	parts := sliceutil.AppendNew(nil, x.advice.TradeOff)
-	for _, c := range x.advice.Price {
-		if text, ok := sideEffects[c.Metric]; ok {
-			parts = append(parts, text.Text())
+	parts := sliceutil.AppendNew(nil, x.tradeOff)
+	for _, side := range sideEffects {
+		if x.raises(side.metric) {
+			parts = append(parts, side.text.Text())
 		}
 	}
 

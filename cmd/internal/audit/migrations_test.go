@@ -4,6 +4,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -14,6 +15,7 @@ import (
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/report"
 )
 
@@ -46,8 +48,7 @@ func TestASettingIsAFixAndAMigrationIsAPlan(t *testing.T) {
 		{"strimzi-ephemeral.yaml", "", "start", "Plan a persistent volume.* https://strimzi.io/", "Fix|copy the data", "a volume for"},
 		{"zookeeper.yml", "", "freezes coordinator", "Plan 3 ZooKeeper servers.* Fix KAFKA_ZOOKEEPER_SESSION_TIMEOUT_MS=18000 Where",
 			"=6000 |Add them", "3 ZooKeeper servers"},
-		{"async-flush/*", "4.9", "freezes loses-power", "Fix flushDiskType=SYNC_FLUSH .* Plan automatic failover with DLedger",
-			"enableDLeger|upgrade", "enableDLegerCommitLog=true"},
+		{"async-flush/*", "4.9", "freezes", "Plan automatic failover with DLedger", "enableDLeger|upgrade", "enableDLegerCommitLog=true"},
 		{"sync-flush/*", "4.7", "freezes", "DLedger.* an upgrade of the brokers to 4.9", "brokers to 5", "enableDLegerCommitLog=true"},
 		{"two-modes/*", "5.3", "dies disk-lost", "Plan automatic failover in controller mode", "DLedger|act for|fixes above", "enableControllerMode=true"},
 	} {
@@ -91,6 +92,40 @@ func TestNoFixEndsAnOutageAtThePriceOfALoss(t *testing.T) {
 	for _, e := range c.Events {
 		require.False(t, e.LostAfter, e.ID)
 	}
+}
+
+// DLedger in 4.9 leaves gaps in the ConsumeQueues after a power loss, which is another failure than the freeze that it helps against.
+func TestNoMigrationBringsANewLoss(t *testing.T) {
+	testflag.Long(t)
+	for failures, recommended := range map[string]bool{"freezes": true, "freezes loses-power": false} {
+		p := read(t, importer.Options{Version: "4.4"}, rocketGroups("brokerRole=SYNC_MASTER\n")...)
+		c := audited(t, only(p, strings.Fields(failures)...), maxFixes)
+		assert.Equal(t, recommended, slices.ContainsFunc(c.Findings, func(f auditrecord.Finding) bool { return f.Plan != nil }), failures)
+		if !recommended {
+			assert.Regexp(t, `A change that would help \(automatic failover with DLedger.*\) is not recommended, because it brings a new loss: `+
+				"if a master loses power, consumer groups skip acknowledged messages", printInOneLine(t, c, false))
+		}
+	}
+}
+
+// With acks=1, a leader that resumes after the failover acknowledges messages by itself. A crash loses such messages anyway.
+func TestAShorterFailureDetectorTakesItsCompanionIfAPauseLosesMessages(t *testing.T) {
+	testflag.Long(t)
+	const session = "broker.zookeeper.session.timeout.ms=6000"
+	p := read(t, importer.Options{Version: "2.8", Nodes: 3}, "server.properties\nzookeeper.connect=x:2181,y:2181,z:2181\ndefault.replication.factor=3\n")
+	s, err := examine(t.Context(), sharedPlayer, only(p, "dies"), 0)
+	require.NoError(t, err)
+	outage := problem{failure: 1, effect: effect{0, writes}, impact: s.before[1].effects[effect{0, writes}]}
+	candidates, _, err := p.mitigations(outage, s.failures[1], tuningScope)
+	require.NoError(t, err)
+	candidates = slices.DeleteFunc(candidates, func(c models.Cure) bool { return !slices.Equal(c.Set, []string{session}) })
+
+	m, err := s.findMitigation(t.Context(), outage, candidates, tuningScope, map[string]bool{})
+	require.NoError(t, err)
+	require.NotNil(t, m)
+	assert.Equal(t, []string{session, "producer.acks=all"}, m.declared.Set)
+	require.Len(t, s.rejected, 1)
+	assert.Equal(t, "if a broker freezes for 10 s, acknowledged messages are lost", s.rejected[0].loss.En)
 }
 
 // apache/rocketmq#9084 began in 5.2.0. This failure does not show the defect of 4.9.

@@ -43,12 +43,8 @@ func (s symptom) family() symptom {
 	return s
 }
 
-// metric returns the metric of the ledger that measures the symptom. An objection borrows one that package advice pursues like
-// a loss, and that no other symptom needs; see project.
+// metric returns the name by which models.Cure.Against lists a loss or an outage.
 func (s symptom) metric() string {
-	if s.isObjection() {
-		return "corrupted"
-	}
 	return [...]string{"read_downtime", "lost", "lost", "skipped", "write_downtime", "read_downtime", "read_downtime"}[s]
 }
 

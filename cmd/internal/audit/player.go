@@ -75,7 +75,8 @@ func (pl *player) run(ctx context.Context, trials ...trial) ([]outcome, error) {
 	var again []trial
 	var at []int
 	for i := range out {
-		if !trials[i].failure.lagging && out[i].waitsForTimeout() {
+		hasFixedLength := trials[i].failure.lagging || trials[i].failure.id == briefFreezeID
+		if !hasFixedLength && out[i].waitsForTimeout() {
 			again, at = append(again, trials[i]), append(at, i)
 		}
 	}

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
@@ -28,6 +27,7 @@ type study struct {
 	before, after []outcome
 	open          []problem // to be searched for a fix
 	unsolved      []problem
+	rejected      []rejection
 	shorter       auditrecord.Advice
 }
 
@@ -222,7 +222,7 @@ func (s *study) findSolution(ctx context.Context, p problem, all []problem, with
 	}
 
 	tried := map[string]bool{}
-	solve := func(list ...models.Cure) (*fix, error) { return s.findHelpful(ctx, p, list, within, tried) }
+	solve := func(list ...models.Cure) (*mitigation, error) { return s.findMitigation(ctx, p, list, within, tried) }
 	found, err := solve(candidates...)
 	for i := 0; i < len(safest) && found == nil && err == nil; i++ {
 		found, err = findSafest(safest[i], solve)
@@ -230,19 +230,14 @@ func (s *study) findSolution(ctx context.Context, p problem, all []problem, with
 	if found == nil || err != nil {
 		return nil, err
 	}
-
-	x, err := s.remeasure(ctx, found.mitigation, all)
-	if err == nil {
-		x.caused = found.caused
-	}
-	return x, err
+	return s.remeasure(ctx, found, all)
 }
 
 // findSafest solves a problem with the safest settings, and drops each one that is not needed, except the first.
-func findSafest(m models.Cure, solve func(...models.Cure) (*fix, error)) (*fix, error) {
+func findSafest(m models.Cure, solve func(...models.Cure) (*mitigation, error)) (*mitigation, error) {
 	found, err := solve(m)
 	for i := len(m.Set) - 1; i > 0 && found != nil && err == nil && !m.Together; i-- {
-		var smaller *fix
+		var smaller *mitigation
 		rest := m.Only(slices.Delete(slices.Clone(m.Set), i, i+1))
 		smaller, err = solve(rest)
 		if smaller != nil {
@@ -252,67 +247,17 @@ func findSafest(m models.Cure, solve func(...models.Cure) (*fix, error)) (*fix, 
 	return found, err
 }
 
-// findHelpful returns the first of some candidates that helps against a problem with all seeds and timings of its failure, or nil.
-func (s *study) findHelpful(ctx context.Context, p problem, candidates []models.Cure, within scope, tried map[string]bool) (*fix, error) {
-	for {
-		m, err := s.findMitigation(ctx, p, candidates, within, tried)
-		if m == nil {
-			return nil, err
-		}
-		x, err := s.remeasure(ctx, m, []problem{p})
-		if err != nil {
-			return nil, err
-		}
-		if len(x.solved) == 0 {
-			continue
-		}
-
-		// A fix must not end an outage at the price of a loss. A plan is weighed by its reader, so that is its cost.
-		x.caused, err = s.findNewLosses(ctx, m, p)
-		if err != nil || len(x.caused) == 0 || within == planScope {
-			return x, err
-		}
-	}
-}
-
-// findNewLosses returns what a change of the servers that ends an outage newly loses when a server loses power or its disk.
-// These are the failures in which replicas diverge.
-func (s *study) findNewLosses(ctx context.Context, m *mitigation, p problem) (list []problem, _ error) {
-	if p.symptom.isLoss() || p.failure == 0 || !changesSection(m.declared, models.Topology, models.Broker, models.Topic, models.Policy) {
-		return nil, nil
-	}
-
-	for i, f := range s.failures {
-		if !strings.HasPrefix(f.id, "loses-power") && !f.losesDisk() {
-			continue
-		}
-		with, err := s.player.play(ctx, m.plan, f)
-		if err != nil {
-			return nil, err
-		}
-		if !f.loses(&with[0]) {
-			continue
-		}
-
-		without, err := s.player.play(ctx, s.latest(), f)
-		if err != nil {
-			return nil, err
-		}
-		if e := with[0].sorted()[0]; !f.loses(&without[0]) { // losses sort first
-			list = append(list, problem{i, e, with[0].effects[e], len(s.fixes)})
-		}
-	}
-	return list, nil
-}
-
 // isHopeless reports whether the search has just failed for the same effect with the same cause. The cause of an objection
 // says too little for that: pause_minority can end the split after a network partition, and not that after a freeze.
 func (s *study) isHopeless(p problem) bool {
-	return !p.symptom.isObjection() && slices.ContainsFunc(s.unsolved, func(u problem) bool {
-		a, b := s.failures[u.failure], s.failures[p.failure]
-		return u.effect == p.effect && u.cause().Blocker == p.cause().Blocker && a.zone == b.zone && a.losesDisk() == b.losesDisk() &&
-			a.takesSeveral() == b.takesSeveral() && a.lagging == b.lagging
-	})
+	return !p.symptom.isObjection() && slices.ContainsFunc(s.unsolved, func(u problem) bool { return s.isAlike(u, p) })
+}
+
+// isAlike reports whether two problems are the same effect with the same cause, in failures of the same sort.
+func (s *study) isAlike(p, other problem) bool {
+	a, b := s.failures[p.failure], s.failures[other.failure]
+	return p.effect == other.effect && p.cause().Blocker == other.cause().Blocker && a.zone == b.zone && a.losesDisk() == b.losesDisk() &&
+		a.takesSeveral() == b.takesSeveral() && a.lagging == b.lagging
 }
 
 // remeasure runs the failures of some problems with a mitigation, and credits it with those that it solves or shortens.
@@ -335,7 +280,7 @@ func (s *study) remeasure(ctx context.Context, m *mitigation, problems []problem
 		}
 
 		remains := s.failures[p.failure].intolerable(p.symptom, now)
-		shorter := p.symptom.isOutage() && !now.size.IsNever() && (p.size.IsNever() || 3*now.size <= 2*p.size)
+		shorter := p.symptom.isOutage() && isClearlyShorter(now.size, p.size)
 		if !remains || shorter {
 			x.solved = append(x.solved, solved{p, o})
 		}
@@ -376,10 +321,14 @@ func (s *study) shorten(ctx context.Context) error {
 	if worst.symptom == writes {
 		format = "cuts the write downtime from %s to %s %s. Trade-off: %s"
 	}
+	var left result.Number
+	for _, o := range found.after {
+		left = max(left, o.effects[worst.effect].size)
+	}
 	s.shorter = auditrecord.Advice{
 		Change: i18n.List(spelt(found.edits)), At: found.edits[0].current[0].At,
-		Why: i18n.Textf(format, duration(worst.size), duration(found.advice.Worst), s.latest().like(s.failures[worst.failure]).condition(), found.advice.TradeOff),
+		Why: i18n.Textf(format, duration(worst.size), duration(left), s.latest().like(s.failures[worst.failure]).condition(), found.tradeOff),
 	}
-	s.shorter.Why = i18n.Join(sliceutil.AppendNew([]result.Text{s.shorter.Why}, found.advice.Note), ". ")
+	s.shorter.Why = i18n.Join(sliceutil.AppendNew([]result.Text{s.shorter.Why}, found.declared.Note), ". ")
 	return nil
 }

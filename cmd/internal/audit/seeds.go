@@ -51,6 +51,8 @@ func (f *failure) loses(o *outcome) bool { return !f.inherent && o.worst(lost, s
 func (t trial) countOtherSeeds(first *outcome, seeksLoss bool) int {
 	switch f := t.failure; {
 	case !first.unplayed.IsZero() || f.inherent:
+	case f.id == briefFreezeID: // whether the leader resumes just after the failover depends on the phases of timers
+		return 2
 	case t.plan.opt.Seeds > 0:
 		return t.plan.opt.Seeds - 1
 	case f.id != healthyID && !f.loses(first) && (seeksLoss || t.plan.unsteady[course{f.id, f.timing}]):

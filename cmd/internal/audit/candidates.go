@@ -2,9 +2,6 @@ package audit
 
 import (
 	"cmp"
-	"context"
-	"errors"
-	"maps"
 	"slices"
 	"strings"
 
@@ -15,18 +12,18 @@ import (
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
-	"github.com/mqsim/mqsim/scenarios"
-	"github.com/mqsim/mqsim/sim"
 )
 
-// This file connects the audit with package advice.
+// This file lists the candidates against a problem.
 
-// mitigation is a change that package advice has verified, and the plan that has it.
+// mitigation is a candidate, and the plan that has it.
 type mitigation struct {
 	plan     *plan
 	edits    []edit
-	advice   result.Advice
 	declared models.Cure // without its parts that the cluster has already
+	tradeOff result.Text
+	// before and after are the outcomes of the problem's failure without and with it, one for each seed that has tested it.
+	before, after []outcome
 }
 
 // scope says which mitigations a search tries.
@@ -66,85 +63,39 @@ func (m *mitigation) id() string {
 	return id
 }
 
-// findMitigation returns the first of some candidates that helps against a problem with three seeds, or nil.
-// It passes over those whose edits were tried, and adds to them.
-func (s *study) findMitigation(ctx context.Context, p problem, candidates []models.Cure, within scope, tried map[string]bool) (*mitigation, error) {
-	base, f := s.latest(), s.failures[p.failure]
+// newMitigation applies a candidate to the latest plan. It returns nil unless that is worth testing against a problem.
+func (s *study) newMitigation(p problem, c models.Cure, candidates []models.Cure, within scope, tried map[string]bool) *mitigation {
+	if !p.showsCause(c) {
+		return nil
+	}
+	base, m := s.latest(), &mitigation{}
+	m.plan, m.edits = base.apply(c.Set, p.kind)
+	text := i18n.Join(spelt(m.edits), ", ").En // candidates may differ only in what is set already
+	if m.plan == nil || tried[text] || !s.admits(within, m) {
+		return nil
+	}
+	tried[text] = true
+	m.declared = c.Only(listSources(m.edits))
 
-	// Package advice pursues only the metrics that the mitigations claim to improve.
-	narrowed := slices.Clone(candidates)
-	for i := range narrowed {
-		narrowed[i].Against = []string{p.symptom.metric()}
-	}
-	changed := map[string]*mitigation{"": {plan: base}}
-	key := func(set []string) string { return strings.Join(set, "\n") }
-	trialOf := func(set []string, seed uint64) trial {
-		plan := changed[key(set)].plan
-		return trial{plan, plan.like(f).timed(p.timing), seed}
-	}
-	var failed error
-	found := advice.Find(advice.Subject{
-		Result: p.project(p.run, p.impact), Mitigations: narrowed, OneProblem: true,
-		Changes: func(set []string) bool {
-			plan, edits := base.apply(set, p.kind)
-			changed[key(set)] = &mitigation{plan: plan, edits: edits}
-			text := i18n.Join(spelt(edits), ", ").En // mitigations may differ only in what is set already
-			if plan == nil || tried[text] || !s.admits(within, changed[key(set)]) {
-				return false
-			}
-			tried[text] = true
-			return true
-		},
-		LosesInPause: func(set []string, length sim.Time, seed uint64) bool {
-			plan := changed[key(set)].plan
-			pause := plan.briefFreeze(length)
-			outcomes, err := s.player.run(ctx, trial{plan, pause, seed})
-			failed = cmp.Or(failed, err)
-			return err == nil && pause.loses(&outcomes[0])
-		},
-		Run: func(t advice.Trial) *result.Result {
-			trials := []trial{trialOf(t.Set, t.Seed)}
-			if t.Seed == p.run.Seed+1 { // the first seed has passed, so the other runs are needed and can be parallel
-				trials = append(trials, trialOf(nil, t.Seed), trialOf(t.Set, t.Seed+1), trialOf(nil, t.Seed+1))
-			}
-			outcomes, err := s.player.run(ctx, trials...)
-			if _, refused := errors.AsType[scenarios.Problems](err); err != nil && !refused {
-				failed = err
-			}
-			if err != nil || (!outcomes[0].unplayed.IsZero() && outcomes[0].effects[p.effect].run == nil) {
-				return nil
-			}
-			if f.intolerable(p.symptom, outcomes[0].effects[p.effect]) && hasBolder(candidates, t.Set) {
-				return nil
-			}
-			return p.project(outcomes[0].runs[0], outcomes[0].effects[p.effect])
-		},
-	}, false)
-	if failed != nil || len(found) == 0 {
-		return nil, failed
-	}
-	var set []string
-	for _, change := range found[0].Set {
-		set = append(set, strings.TrimPrefix(change, p.run.System+"."))
-	}
-	m := changed[key(set)]
-	m.advice = found[0]
-	for _, c := range candidates { // package advice adds a companion if a pause loses messages without it
-		if c.Companion != nil {
-			candidates = append(slices.Clip(candidates), c.Plus(*c.Companion))
-		}
-	}
-	// Mitigations for different causes can make the same changes, each with its own note.
-	alike := slices.DeleteFunc(slices.Clone(candidates), func(c models.Cure) bool { return !slices.Equal(c.Set, set) })
-	tested := slices.IndexFunc(alike, func(c models.Cure) bool { return advice.ShowsCause(p.project(p.run, p.impact), c) })
-	m.declared = alike[max(tested, 0)].Only(listSources(m.edits))
-	// If a part of the mitigation was set already, the trade-off is that of the first one that makes the same edits.
-	same := candidates[slices.IndexFunc(candidates, func(c models.Cure) bool {
-		_, edits := base.apply(c.Set, p.kind)
+	// If a part of the candidate was set already, the trade-off is that of the first one that makes the same edits.
+	i := slices.IndexFunc(candidates, func(other models.Cure) bool {
+		_, edits := base.apply(other.Set, p.kind)
 		return slices.Equal(spelt(edits), spelt(m.edits))
-	})]
-	m.advice.TradeOff = same.Only(listSources(m.edits)).TradeOff
-	return m, nil
+	})
+	m.tradeOff = m.declared.TradeOff
+	if i >= 0 {
+		m.tradeOff = candidates[i].Only(listSources(m.edits)).TradeOff
+	}
+	return m
+}
+
+// showsCause reports whether a candidate addresses a cause of the problem. The other incidents of its run do not count.
+func (p problem) showsCause(c models.Cure) bool {
+	own := &result.Result{Incidents: []result.Incident{{Reasons: p.reasons}}}
+	if !p.symptom.isOutage() {
+		own.Harms = p.run.Harms
+	}
+	return advice.ShowsCause(own, c)
 }
 
 // hasBolder reports whether the last candidate with the main setting of some changes gives it another value. A setting is
@@ -277,37 +228,4 @@ func isTimeout(setting string) bool { return strings.Contains(strings.ToLower(se
 
 func changesSection(m models.Cure, sections ...models.Section) bool {
 	return slices.ContainsFunc(m.Set, func(set string) bool { return slices.Contains(sections, parseChange(set).section) })
-}
-
-// project returns a run in which the problem's metric measures only the problem's effect, whose impact in that run is
-// given. The other metrics still cover the whole run, so package advice sees what a mitigation makes worse.
-func (p problem) project(run *result.Result, x impact) *result.Result {
-	r := *run
-	r.Verdict, r.Metrics, r.Incidents, r.Harms = result.Pass, result.Metrics{}, nil, nil
-	maps.Copy(r.Metrics, run.Metrics)
-	// The metric also counts the messages that a short drain leaves unread. The next round finds real skips.
-	delete(r.Metrics, skipped.metric())
-	delete(r.Metrics, "write_outage_partial") // the gaps may belong to another effect
-	delete(r.Metrics, "read_outage_partial")
-	if seconds := run.Window[1].Whole(); seconds > 0 { // a run that was repeated with a longer load sent more
-		r.Metrics["acked"] = run.Metrics["acked"] / result.Number(seconds) * longLoad
-	}
-	size := x.size
-	switch {
-	case !p.symptom.isOutage():
-		size = min(size, result.Int(1)) // losing fewer messages is no fix
-		r.Harms = run.Harms
-	case size.IsNever():
-		size = result.Int(2 * longLoad)
-	}
-	if p.symptom == unready && x.run != nil {
-		r.Metrics[writes.metric()], r.Metrics["write_served"] = size, 0 // the run has measured neither
-	}
-	r.Metrics[p.symptom.metric()] = size
-	side := result.ReadSide
-	if p.symptom == writes {
-		side = result.WriteSide
-	}
-	r.Incidents = []result.Incident{{Side: side, Kind: result.Down, Open: x.size.IsNever(), Reasons: x.reasons}}
-	return &r
 }
