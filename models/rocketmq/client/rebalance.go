@@ -160,15 +160,20 @@ func (c *Consumer) gotMembers(t int, resp wire.Response) {
 	c.takeOver(t, mine)
 }
 
+// forgetRefusals drops the refused locks of a topic's queues that are no longer assigned, since they say nothing about a later assignment.
+func (c *Consumer) forgetRefusals(t int, assigned targets) {
+	maps.DeleteFunc(c.refused, func(q groupQueue, _ bool) bool {
+		return q.Topic == c.net.topics[t].name && !assigned.contain(target{q.group, q.ID})
+	})
+}
+
 // takeOver makes the queues of a topic those that fell to this client (updateProcessQueueTableInRebalance).
 func (c *Consumer) takeOver(t int, mine []target) {
 	if t == ownTopic && !c.pops.on { // consumers that pop share all queues
 		c.noticeShare(mine)
 	}
 	now, wanted, has := c.proc.Now(), newTargets(mine), c.balance.has[:0]
-	maps.DeleteFunc(c.refused, func(q groupQueue, _ bool) bool { // a refusal says nothing about the next time that the queue is assigned
-		return q.Topic == c.net.topics[t].name && !wanted.contain(target{q.group, q.ID})
-	})
+	c.forgetRefusals(t, wanted)
 	for _, q := range c.queues {
 		if q == nil || q.topic != t {
 			continue

@@ -40,3 +40,14 @@ func TestSharesOfAGroup(t *testing.T) {
 	require.Empty(t, share("nobody"))
 	require.LessOrEqual(t, testing.AllocsPerRun(100, func() { share(ids[200]) }), 1.0)
 }
+
+func TestRefusedLockIsForgottenWithItsQueue(t *testing.T) {
+	own := wire.Queue{Topic: "t0"}
+	other := wire.Queue{Topic: "t1"}
+	c := &Consumer{net: instance{topics: []topic{{name: "t0"}}}, refused: map[groupQueue]bool{{"a", own}: true, {"a", other}: true}}
+	c.forgetRefusals(ownTopic, newTargets([]target{{"a", 0}}))
+	require.True(t, c.LockRefused("a", own))
+	c.forgetRefusals(ownTopic, newTargets([]target{{"a", 1}}))
+	require.False(t, c.LockRefused("a", own))
+	require.True(t, c.LockRefused("a", other), "the rebalance of one topic leaves the others alone")
+}
