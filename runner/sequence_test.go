@@ -203,7 +203,7 @@ func effectsText(steps []result.SequenceStep) (text string) {
 
 func TestTheWorstHarmIsFoundAndExplained(t *testing.T) {
 	for scenario, ending := range map[string]string{
-		"erased":           `Consumed, and then erased.*\n.*Cause: .*replaced it as master did not have them`,
+		"erased":           `Lost after delivery.*\n.*Cause: .*replaced it as master did not have them`,
 		"unconfirmed":      `Sent, but lost.*\n.*Cause: .*acks=0`,
 		"two-causes":       `but lost.*\n\S+ Cause: broker-1 crashed, and broker-2, which took over, never received`,
 		"queue-full":       `nor delivered: no consumer processes message A.*\n.*Cause: the queue is at its length limit`,

@@ -74,7 +74,7 @@ func (r *Rule) Describe() i18n.Text {
 
 // Explain returns what mqsim explain prints for the rule, in "en" or "zh".
 func (r *Rule) Explain(lang string) string {
-	lines := []string{i18n.Sprintf(lang, "%s: cause of a wait or a harm", r.ID), r.Describe().In(lang)}
+	lines := []string{i18n.Sprintf(lang, "%s: a cause in reports", r.ID), r.Describe().In(lang)}
 	add := func(format i18n.Msg, value string) {
 		if value != "" {
 			lines = append(lines, i18n.Sprintf(lang, format, value))

@@ -18,7 +18,7 @@ var (
 	ruleNoPower = rules.Add(Rule{ID: "no-power", Kind: ServerDown, Params: "HOST",
 		Msg: "%s has no power"})
 	ruleBooting = rules.Add(Rule{ID: "booting", Kind: ServerStarting, Traits: Booting, Params: "HOST",
-		Msg: "%s is still booting its operating system"})
+		Msg: "%s is still rebooting"})
 	ruleExited = rules.Add(Rule{ID: "exited", Kind: ServerDown, Traits: Exited, Params: "HOST REASON",
 		Msg: "%s has exited (%s)"})
 	ruleServerDown = rules.Add(Rule{ID: "server-down", Kind: ServerDown, Params: "HOST",
@@ -44,7 +44,7 @@ var (
 	rulePacketLoss = rules.Add(Rule{ID: "packet-loss", Kind: SlowNetwork, Traits: Lossy, Params: "HOST1 HOST2",
 		Msg: "packet loss between %s and %s forces TCP retransmissions"})
 	ruleTCPBackoff = rules.Add(Rule{ID: "tcp-backoff", Kind: TCPBackoff, Params: "HOST1 HOST2",
-		Msg: "the connection between %s and %s is waiting for the next TCP retransmission, whose interval doubles with each failed attempt"})
+		Msg: "the connection between %s and %s is still in TCP retransmission backoff"})
 	ruleBandwidthLimit = rules.Add(Rule{ID: "bandwidth-limit", Kind: SlowNetwork, Params: "HOST1 HOST2",
 		Msg: "the bandwidth between %s and %s is limited"})
 	ruleLatency = rules.Add(Rule{ID: "latency", Kind: SlowNetwork, Params: "TIME HOST1 HOST2",

@@ -53,13 +53,13 @@ var (
 	ruleOldSession = causeRules.Add(blocker.Rule{ID: "old-session", Kind: blocker.ServerStarting,
 		Msg: "a restarted broker exits again as long as its previous ZooKeeper session has not expired"})
 	ruleElecting = causeRules.Add(blocker.Rule{ID: "electing", Kind: blocker.Election,
-		Msg: "the controller is electing a leader and notifying the brokers"})
+		Msg: "the controller is still electing and announcing a leader"})
 	ruleLeaderNotFenced = causeRules.Add(blocker.Rule{ID: "leader-not-fenced", Kind: blocker.Undetected, Params: "BROKER",
 		Source: "BrokerHeartbeatManager.java, QuorumController.maybeFenceStaleBrokerPeriodNs",
-		Msg:    "failover waits for the controller to fence the unresponsive leader, %s"})
+		Msg:    "the controller has not yet noticed that the leader, %s, is unresponsive"})
 	ruleLeaderSession = causeRules.Add(blocker.Rule{ID: "leader-session", Kind: blocker.Undetected, Params: "BROKER",
 		Source: "ZooKeeper ClientCnxn.java, ExpiryQueue.java",
-		Msg:    "failover waits for the ZooKeeper session of the unresponsive leader, %s, to expire"})
+		Msg:    "the leader, %s, is unresponsive, but its ZooKeeper session has not expired"})
 	ruleKraftNoMajority = causeRules.Add(blocker.Rule{ID: "kraft-no-majority", Params: "CAUSE",
 		Msg: "%s, which leaves the KRaft quorum without a majority"})
 	ruleZookeeperNoQuorum = causeRules.Add(blocker.Rule{ID: "zookeeper-no-quorum", Params: "CAUSE",
@@ -84,7 +84,7 @@ var (
 		Msg: "a network partition separates %s from ZooKeeper"})
 	ruleFormerTransactionCoordinator = causeRules.Add(blocker.Rule{ID: "former-transaction-coordinator", Kind: blocker.DeadConnection,
 		Params: "PRODUCER BROKER",
-		Msg:    "%s is stuck on a request to its former transaction coordinator, %s, until that returns or times out"})
+		Msg:    "%s still waits for a response from its former transaction coordinator, %s"})
 	ruleTransactionCoordinatorSlow = causeRules.Add(blocker.Rule{ID: "transaction-coordinator-slow", Kind: blocker.NoCoordinator, Params: "CAUSE",
 		Msg: "the transaction coordinator is slow: %s"})
 	ruleNoTransactionCoordinator = causeRules.Add(blocker.Rule{ID: "no-transaction-coordinator", Kind: blocker.NoCoordinator, Params: "CAUSE",
@@ -105,7 +105,7 @@ var (
 	ruleLeaderUnknown = causeRules.Add(blocker.Rule{ID: "leader-unknown", Kind: blocker.StaleRoute, Params: "CLIENT BROKER",
 		Msg: "%s has not yet fetched the metadata showing that %s is the leader"})
 	ruleStaleMetadata = causeRules.Add(blocker.Rule{ID: "stale-metadata", Kind: blocker.StaleRoute, Params: "CLIENT BROKER1 BROKER2",
-		Msg: "%s has stale metadata: it still sends requests to %s, although %s is now the leader"})
+		Msg: "the metadata of %s still names %s as the leader, not %s"})
 	ruleNotAtLeader = causeRules.Add(blocker.Rule{ID: "not-at-leader", Kind: blocker.StaleRoute, Params: "CLIENT BROKER1 BROKER2",
 		Msg: "%s has not switched to the leader, %s: its last request for the partition went to %s"})
 	ruleBehindFetch = causeRules.Add(blocker.Rule{ID: "behind-fetch", Kind: blocker.Polling, Params: "REQUEST",
@@ -114,15 +114,15 @@ var (
 		Msg: "its %s request waits behind an unanswered produce request to %s"})
 	ruleConnectWithoutTimeout = causeRules.Add(blocker.Rule{ID: "connect-without-timeout", Kind: blocker.DeadConnection, Params: "CLIENT BROKER",
 		Source: "KIP-601",
-		Msg:    "%s is stuck in a connection attempt to %s, for which clients before 2.7 have no timeout; the operating system repeats it at growing intervals"})
+		Msg:    "%s is still trying to connect to %s, and clients before 2.7 have no timeout for that"})
 	ruleConnectPending = causeRules.Add(blocker.Rule{ID: "connect-pending", Kind: blocker.DeadConnection, Params: "CLIENT BROKER", Source: "KIP-601",
-		Msg: "%s is stuck in a connection attempt to %s until that succeeds or times out, and the timeout doubles with each attempt"})
+		Msg: "%s is still trying to connect to %s, and the timeout doubles with each attempt"})
 	ruleRequestToFormerLeader = causeRules.Add(blocker.Rule{ID: "request-to-former-leader", Kind: blocker.DeadConnection, Params: "CLIENT BROKER",
 		Source: "NetworkClient.handleTimedOutRequests",
-		Msg:    "%s is stuck on a request to the former leader, %s, until that returns or times out"})
+		Msg:    "%s still waits for a response from the former leader, %s"})
 	ruleRequestPending = causeRules.Add(blocker.Rule{ID: "request-pending", Kind: blocker.DeadConnection, Params: "CLIENT BROKER",
 		Source: "NetworkClient.handleTimedOutRequests",
-		Msg:    "%s is stuck on a request to %s until that returns or times out"})
+		Msg:    "%s still waits for a response from %s"})
 	ruleReconnecting = causeRules.Add(blocker.Rule{ID: "reconnecting", Kind: blocker.Reconnecting, Params: "CLIENT BROKER",
 		Msg: "%s has not reconnected to %s yet"})
 	ruleBehindEarlierRequest = causeRules.Add(blocker.Rule{ID: "behind-earlier-request", Kind: blocker.DeadConnection, Params: "BROKER CLIENT",
@@ -145,7 +145,7 @@ var (
 	ruleSlowRebalance = causeRules.Add(blocker.Rule{ID: "slow-rebalance", Kind: blocker.Rebalance, Params: "GROUP",
 		Msg: "group %s is rebalancing, and network latency delays each step of that"})
 	ruleInvalidChecksum = causeRules.Add(blocker.Rule{ID: "invalid-checksum", Kind: blocker.Corruption, Params: "CLIENT",
-		Msg: "%s is stuck at a record with an invalid checksum"})
+		Msg: "%s cannot read past a record with an invalid checksum"})
 	ruleNoOffset = causeRules.Add(blocker.Rule{ID: "no-offset", Kind: blocker.ClientRule, Params: "CLIENT",
 		Msg: "%s has no valid offset and may not reset it, so poll() throws an exception"})
 	rulePoisonMessage = causeRules.Add(blocker.Rule{ID: "poison-message", Kind: blocker.Redelivery, Params: "CLIENT",
@@ -186,7 +186,7 @@ var (
 	ruleInitialRebalanceDelay = causeRules.Add(blocker.Rule{ID: "initial-rebalance-delay", Kind: blocker.Rebalance, Params: "GROUP",
 		Msg: "group %s was empty, so its first rebalance waits for more members to join"})
 	ruleRebalanceHeartbeat = causeRules.Add(blocker.Rule{ID: "rebalance-heartbeat", Kind: blocker.Rebalance, Params: "GROUP",
-		Msg: "the rebalance of group %s waits until each member is notified in a heartbeat response"})
+		Msg: "the rebalance of group %s waits for each member's next heartbeat"})
 	ruleAssignmentHeartbeat = causeRules.Add(blocker.Rule{ID: "assignment-heartbeat", Kind: blocker.Rebalance, Params: "GROUP", Source: "KIP-848",
 		Msg: "the members of group %s learn of their new assignments only with their next heartbeats"})
 	ruleAssignmentPending = causeRules.Add(blocker.Rule{ID: "assignment-pending", Kind: blocker.Rebalance, Params: "GROUP",
@@ -204,7 +204,7 @@ var (
 		Msg:    "group %[2]s cannot write to %[3]s: %[1]s"})
 	ruleMemberSession = causeRules.Add(blocker.Rule{ID: "member-session", Kind: blocker.DeadMember, Params: "GROUP CLIENT",
 		Source: "GroupCoordinator.onExpireHeartbeat, GroupMetadataManager.expireClassicGroupMemberHeartbeat",
-		Msg:    "group %s waits for the session of its unresponsive member %s to expire before it reassigns partitions"})
+		Msg:    "group %s waits for the session of its unresponsive member %s to expire"})
 	ruleStaticMember = causeRules.Add(blocker.Rule{ID: "static-member", Kind: blocker.DeadMember, Params: "CLIENT",
 		Msg: "the static member %s keeps its partitions until it returns or its session expires"})
 	ruleMemberOfOtherTopic = causeRules.Add(blocker.Rule{ID: "member-of-other-topic", Kind: blocker.Rebalance, Params: "GROUP CLIENT",
@@ -245,7 +245,7 @@ var (
 		Msg: "%s has not reconnected to %s yet"})
 	ruleBelowMinISR = causeRules.Add(blocker.Rule{ID: "below-min-isr", Kind: blocker.TooFewInSync, Params: "HOSTS",
 		Source: "Partition.appendRecordsToLeader, Partition.maybeExpandIsr",
-		Msg:    "too few replicas are in sync, with %s out of the ISR"})
+		Msg:    "the ISR has too few replicas without %s"})
 	ruleTooFewReplicas = causeRules.Add(blocker.Rule{ID: "too-few-replicas", Kind: blocker.TooFewInSync, Source: "Partition.appendRecordsToLeader",
 		Msg: "the partition has fewer replicas than have to be in sync"})
 	ruleReplicationThrottle = causeRules.Add(blocker.Rule{ID: "replication-throttle", Params: "CAUSE", Source: "KIP-73",
@@ -265,10 +265,10 @@ var (
 	ruleFollowerStopping = causeRules.Add(blocker.Rule{ID: "follower-stopping", Kind: blocker.FailedReplica, Params: "BROKER",
 		Msg: "the leader has not learnt yet that %s, which is shutting down, leaves the ISR"})
 	ruleFailedFollower = causeRules.Add(blocker.Rule{ID: "failed-follower", Kind: blocker.FailedReplica, Params: "BROKER",
-		Msg: "the leader waits for the unresponsive follower %s, which is still in the ISR"})
+		Msg: "the leader waits for %s, an unresponsive follower in the ISR"})
 	ruleFollowerLagTime = causeRules.Add(blocker.Rule{ID: "follower-lag-time", Params: "CAUSE",
 		Source: "ReplicaManager.maybeShrinkIsr, Partition.isFollowerOutOfSync",
-		Msg:    "%s until it has lagged for 1 to 1.5 times replica.lag.time.max.ms"})
+		Msg:    "%s, for up to 1.5 times replica.lag.time.max.ms"})
 	ruleFollowersCutOff = causeRules.Add(blocker.Rule{ID: "followers-cut-off", Kind: blocker.FailedReplica, Params: "HOSTS",
 		Source: "ReplicaManager.maybeShrinkIsr, Partition.isFollowerOutOfSync",
 		Msg:    "the leader cannot reach its followers %s, which stay in the ISR until they have lagged for 1 to 1.5 times replica.lag.time.max.ms"})

@@ -64,20 +64,21 @@ func (c *Cluster) deadConnection(cl blocker.Client, conn client.Connection) bloc
 
 // awaitsHeartbeat says that a client stays on its connection to an unresponsive node.
 func awaitsHeartbeat(cl blocker.Client, conn client.Connection, s *server) (b blocker.Cause) {
-	proposed := s.set.Str(models.Broker, "heartbeat")
+	proposed := sim.Time(s.set.Int(models.Broker, "heartbeat")) * sim.Second
 	timeout := proposed
 	if cl.Service != nil {
-		timeout = strconv.FormatInt(int64(conn.Heartbeat/sim.Second), 10)
+		timeout = conn.Heartbeat
 	}
+	silence := timeout * 3 / 2 // after which the client closes the connection
 	switch {
-	case timeout == "0":
+	case timeout == 0:
 		b = ruleHeartbeatsOff.At(s.host, cl.Host, s.host)
 	case !blocker.Reachable(cl.Host, s.host, sim.PortClient):
 		b = ruleConnectionCut.At(s.host, cl.Host, s.host)
 	case s.svc.Paused():
-		b = ruleConnectedToPaused.At(s.host, cl.Host, s.host)
+		b = ruleConnectedToPaused.At(s.host, cl.Host, s.host, silence)
 	default:
-		b = ruleDeadConnection.At(s.host, cl.Host, s.host)
+		b = ruleDeadConnection.At(s.host, cl.Host, s.host, silence)
 	}
 	b = b.Set(s.set, models.Broker, "heartbeat")
 	if timeout != proposed {
@@ -86,7 +87,7 @@ func awaitsHeartbeat(cl blocker.Client, conn client.Connection, s *server) (b bl
 			section = models.ProducerSection
 		}
 		b = b.Set(cl.Set, section, "heartbeat")
-		b.Value = timeout
+		b.Value = strconv.FormatInt(int64(timeout/sim.Second), 10)
 	}
 	return b
 }

@@ -109,10 +109,10 @@ var (
 		Source: "heartbeats.md",
 		Msg:    "a network partition separates %s from %s, and it stays on that connection until the partition heals or its heartbeat times out"})
 	ruleConnectedToPaused = causeRules.Add(blocker.Rule{ID: "connected-to-paused", Kind: blocker.DeadConnection, Traits: blocker.NamesFault,
-		Params: "CLIENT NODE", Source: "heartbeats.md",
-		Msg: "%s stays connected to %s, which is paused, until that node resumes or has been silent for 1.5 times the heartbeat timeout"})
-	ruleDeadConnection = causeRules.Add(blocker.Rule{ID: "dead-connection", Kind: blocker.DeadConnection, Params: "CLIENT NODE", Source: "heartbeats.md",
-		Msg: "%s keeps using its dead connection to %s until that is reset, recovers or has been silent for 1.5 times the heartbeat timeout"})
+		Params: "CLIENT NODE TIME", Source: "heartbeats.md",
+		Msg: "%s stays connected to the paused %s for up to %s"})
+	ruleDeadConnection = causeRules.Add(blocker.Rule{ID: "dead-connection", Kind: blocker.DeadConnection, Params: "CLIENT NODE TIME", Source: "heartbeats.md",
+		Msg: "%[1]s needs up to %[3]s to notice that its connection to %[2]s is dead"})
 	rulePublishStuck = causeRules.Add(blocker.Rule{ID: "publish-stuck", Kind: blocker.DeadConnection, Params: "CLIENT NODE",
 		Msg: "%s cannot reconnect after its heartbeat timeout, because a publish is blocked in the full socket buffer until TCP hears from %s"})
 	ruleStuckByDefaults = causeRules.Add(blocker.Rule{ID: "stuck-by-defaults", Params: "CAUSE",
@@ -126,7 +126,7 @@ var (
 	ruleOpeningChannels = causeRules.Add(blocker.Rule{ID: "opening-channels", Kind: blocker.Reconnecting, Params: "CLIENT NODE",
 		Msg: "%s is still opening its channels on %s"})
 	ruleConnectPending = causeRules.Add(blocker.Rule{ID: "connect-pending", Kind: blocker.DeadConnection, Params: "CLIENT NODE",
-		Msg: "%s is stuck in a connection attempt to the unresponsive %s, and tries the next node only when that times out"})
+		Msg: "%s tries the next node only when its attempt to connect to %s times out"})
 	ruleSlowReconnect = causeRules.Add(blocker.Rule{ID: "slow-reconnect", Kind: blocker.Reconnecting, Params: "CAUSE CLIENT",
 		Msg: "%[2]s is reconnecting, while %[1]s"})
 	ruleReconnecting = causeRules.Add(blocker.Rule{ID: "reconnecting", Kind: blocker.Reconnecting, Params: "CLIENT",
@@ -218,13 +218,13 @@ var (
 	ruleMinorityPromotion = causeRules.Add(blocker.Rule{ID: "minority-promotion", Kind: blocker.Undetected, Params: "CAUSE NODE",
 		Msg: "%s, and %s promotes no mirror until it marks the master's node as down"})
 	ruleMasterNetTick = causeRules.Add(blocker.Rule{ID: "master-net-tick", Kind: blocker.Undetected, Params: "NODE", Source: "OTP dist_util.erl, nettick.md",
-		Msg: "no mirror is promoted until the other nodes mark the unresponsive master's node, %s, as down"})
+		Msg: "no mirror is promoted until the unresponsive master, %s, is marked as down"})
 	rulePromoting = causeRules.Add(blocker.Rule{ID: "promoting", Kind: blocker.Election,
 		Msg: "a mirror is being promoted to master"})
 	ruleNoMirror = causeRules.Add(blocker.Rule{ID: "no-mirror", Kind: blocker.NoEligible, Params: "CAUSE", Source: "ha.md",
 		Msg: "%s, and the queue has no running mirror, nor can one start without the master"})
 	ruleUnreplicatedQueue = causeRules.Add(blocker.Rule{ID: "unreplicated-queue", Params: "CAUSE", Source: "clustering.md",
-		Msg: "%s, and the classic queue has no replica on another node"})
+		Msg: "%s, and no other node has the queue"})
 	ruleMirrorSync = causeRules.Add(blocker.Rule{ID: "mirror-sync", Kind: blocker.MirrorSync, Params: "NODE", Source: "ha.md, rabbit_mirror_queue_sync.erl",
 		Msg: "the queue is blocked while %s copies its messages to a new mirror"})
 	ruleOnlyMember = causeRules.Add(blocker.Rule{ID: "only-member", Params: "CAUSE",

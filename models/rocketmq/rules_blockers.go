@@ -52,7 +52,7 @@ var (
 	ruleNoBrokerLeft = causeRules.Add(blocker.Rule{ID: "no-broker-left", Params: "CAUSE",
 		Msg: "%s, and no other broker of its group is available"})
 	ruleNoFailover = causeRules.Add(blocker.Rule{ID: "no-failover", Params: "CAUSE", Source: "docs/en/operation.md, BrokerStartup.java",
-		Msg: "%s, and in this mode no slave is promoted to replace the master"})
+		Msg: "%s, and no slave is promoted automatically"})
 	ruleDledgerNoMajority = causeRules.Add(blocker.Rule{ID: "dledger-no-majority", Params: "CAUSE",
 		Msg: "%s, so the DLedger group cannot form a majority"})
 	ruleDledgerApplying = causeRules.Add(blocker.Rule{ID: "dledger-applying", Kind: blocker.Election, Params: "BROKER",
@@ -64,7 +64,7 @@ var (
 		Msg:    "the DLedger group has no working leader, and its election is held up: %s"})
 	ruleDledgerElecting = causeRules.Add(blocker.Rule{ID: "dledger-electing", Kind: blocker.Election,
 		Source: "DLedgerLeaderElector.java, DLedgerRoleChangeHandler.java",
-		Msg:    "the DLedger group has no working leader, and its members have not elected one yet"})
+		Msg:    "the DLedger group has not yet elected a working leader"})
 	ruleControllersNoMajority = causeRules.Add(blocker.Rule{ID: "controllers-no-majority", Params: "CAUSE",
 		Msg: "%s, so the controllers cannot form a majority"})
 	ruleControllersElecting = causeRules.Add(blocker.Rule{ID: "controllers-electing", Kind: blocker.NoController,
@@ -83,7 +83,7 @@ var (
 	ruleMasterNotNotified = causeRules.Add(blocker.Rule{ID: "master-not-notified", Kind: blocker.Election, Params: "BROKER",
 		Msg: "%s has been elected master, but with notifyBrokerRoleChanged=false it learns that only when it next asks the controller"})
 	ruleSwitchingRoles = causeRules.Add(blocker.Rule{ID: "switching-roles", Kind: blocker.Election, Params: "BROKER",
-		Msg: "%s has been elected master but has not finished switching roles"})
+		Msg: "the new master, %s, is still switching roles"})
 	ruleDiskFull = causeRules.Add(blocker.Rule{ID: "disk-full", Kind: blocker.DiskFull, Traits: blocker.Rejects, Params: "BROKER",
 		Source: "CleanCommitLogService.isSpaceToDelete, DefaultMessageStore.checkStoreStatus",
 		Msg:    "the disk of %s was too full at the last periodic check, so the broker rejects messages"})
@@ -142,7 +142,7 @@ var (
 	rulePullInterval = causeRules.Add(blocker.Rule{ID: "pull-interval", Kind: blocker.Polling, Params: "CLIENT",
 		Msg: "%s pauses between pulls"})
 	rulePullBackoff = causeRules.Add(blocker.Rule{ID: "pull-backoff", Kind: blocker.Reconnecting, Params: "CLIENT",
-		Msg: "%s backs off after a failed pull"})
+		Msg: "%s waits before it retries a failed pull"})
 	ruleSuggestedSlave = causeRules.Add(blocker.Rule{ID: "suggested-slave", Params: "CAUSE CLIENT", Source: "PullMessageProcessor.java",
 		Msg: "%s; %s was told to pull from that slave, and does so for as long as its route lists it"})
 	ruleNoSlaveInRoute = causeRules.Add(blocker.Rule{ID: "no-slave-in-route", Params: "CAUSE CLIENT",
@@ -156,7 +156,7 @@ var (
 		Msg: "%s, and the broadcasting consumer %s has no saved offset; it asks only the master where to start"})
 	ruleSubscriptionUnknown = causeRules.Add(blocker.Rule{ID: "subscription-unknown", Kind: blocker.Subscription, Params: "BROKER GROUP",
 		Source: "PullMessageProcessor.java",
-		Msg:    "%s does not serve group %s until the next heartbeat of a member registers its subscription"})
+		Msg:    "%s ignores group %s until a consumer sends its next heartbeat"})
 	ruleTwoMasters = causeRules.Add(blocker.Rule{ID: "two-masters", Kind: blocker.SplitBrain, Params: "GROUP", Source: "RouteInfoManager.registerBroker",
 		Msg: "two brokers of group %s run with brokerId=0, each with its own messages, and a consumer reads only from the one that its route names"})
 	ruleNotReplicated = causeRules.Add(blocker.Rule{ID: "not-replicated", Params: "CAUSE BROKER",
@@ -249,9 +249,9 @@ var (
 	ruleAllAckCatchUp = causeRules.Add(blocker.Rule{ID: "all-ack-catch-up", Params: "CAUSE",
 		Msg: "%s, and the master waits for every slave in the SyncStateSet until that slave catches up or is removed from the set"})
 	ruleSyncSlaves = causeRules.Add(blocker.Rule{ID: "sync-slaves", Params: "CAUSE N",
-		Msg: "%s, and the master needs %s slaves to confirm each message"})
+		Msg: "%s, and %s slaves must confirm each send"})
 	ruleSyncSlave = causeRules.Add(blocker.Rule{ID: "sync-slave", Params: "CAUSE",
-		Msg: "%s, and the master needs a slave to confirm each message"})
+		Msg: "%s, and a slave must confirm each send"})
 	ruleRemovalNeedsController = causeRules.Add(blocker.Rule{ID: "removal-needs-controller", Params: "CAUSE1 CAUSE2",
 		Msg: "%[2]s, and the master cannot remove that slave from the SyncStateSet without a controller: %[1]s"})
 	ruleNoSlave = causeRules.Add(blocker.Rule{ID: "no-slave", Kind: blocker.TooFewInSync, Params: "GROUP",
@@ -275,7 +275,7 @@ var (
 	ruleSlaveDeadConnection = causeRules.Add(blocker.Rule{ID: "slave-dead-connection", Kind: blocker.FailedReplica, Params: "BROKER1 BROKER2",
 		Msg: "%s is still waiting on a dead connection to %s"})
 	ruleSlaveNotReported = causeRules.Add(blocker.Rule{ID: "slave-not-reported", Kind: blocker.FailedReplica, Params: "BROKER",
-		Msg: "%s has not reported its replication offset to the master yet"})
+		Msg: "the slave %s is not replicating yet"})
 	ruleSlaveTooFarBehind = causeRules.Add(blocker.Rule{ID: "slave-too-far-behind", Kind: blocker.FailedReplica, Params: "BROKER",
 		Msg: "%s needs data older than the master's oldest CommitLog file and cannot catch up"})
 	ruleStartNeedsController = causeRules.Add(blocker.Rule{ID: "start-needs-controller", Params: "CAUSE BROKER",
@@ -333,7 +333,7 @@ var (
 		Msg: "the NameServers still list the unresponsive broker %s (for %s s after its last heartbeat), so clients keep using it"})
 	ruleRouteToFailedBroker = causeRules.Add(blocker.Rule{ID: "route-to-failed-broker", Kind: blocker.StaleRoute, Params: "CLIENT BROKER",
 		Source: "MQClientInstance.startScheduledTask, updateTopicRouteInfoFromNameServer",
-		Msg:    "%s keeps using the failed broker %s until it next polls a NameServer for the route"})
+		Msg:    "%s uses the failed broker %s until it refreshes its route"})
 	ruleMasterSynchronising = causeRules.Add(blocker.Rule{ID: "master-synchronising", Kind: blocker.ServerStarting, Params: "BROKER",
 		Msg: "%s synchronises with its group before it registers as master"})
 	ruleRouteFromDissenter = causeRules.Add(blocker.Rule{ID: "route-from-dissenter", Params: "CAUSE CLIENT",
@@ -342,19 +342,19 @@ var (
 		Msg: "%s has no route yet and waits for a NameServer to respond"})
 	ruleRouteLacksMaster = causeRules.Add(blocker.Rule{ID: "route-lacks-master", Kind: blocker.StaleRoute, Params: "CLIENT BROKER",
 		Source: "MQClientInstance.startScheduledTask, updateTopicRouteInfoFromNameServer",
-		Msg:    "%s does not learn that %s is available until it next polls a NameServer for the route"})
+		Msg:    "%s does not know that %s is available until it refreshes its route"})
 	ruleRouteUntilCommit = causeRules.Add(blocker.Rule{ID: "route-until-commit", Kind: blocker.StaleRoute, Params: "CLIENT BROKER1 BROKER2",
 		Source: "RemoteBrokerOffsetStore.java",
 		Msg:    "%s keeps using %s instead of the master %s until an offset commit or a poll refreshes its route"})
 	ruleRouteToFormerMaster = causeRules.Add(blocker.Rule{ID: "route-to-former-master", Kind: blocker.StaleRoute, Params: "CLIENT BROKER1 BROKER2",
 		Source: "MQClientInstance.startScheduledTask, updateTopicRouteInfoFromNameServer",
-		Msg:    "%s keeps using %s instead of the master %s until it next polls a NameServer for the route"})
+		Msg:    "%s uses %s instead of the master %s until it refreshes its route"})
 	rulePollOverdue = causeRules.Add(blocker.Rule{ID: "poll-overdue", Kind: blocker.StaleRoute, Params: "CLIENT BROKER",
 		Source: "MQClientInstance.startScheduledTask, RemoteBrokerOffsetStore.java",
 		Msg:    "%s polls its route late, because offset commits on the same thread wait for connections to %s"})
 	ruleLostPoll = causeRules.Add(blocker.Rule{ID: "lost-poll", Kind: blocker.StaleRoute, Params: "CLIENT HOST",
 		Source: "MQClientInstance.startScheduledTask, updateTopicRouteInfoFromNameServer",
-		Msg:    "%s keeps its outdated route until a poll succeeds, and loses a whole interval by polling the unresponsive %s"})
+		Msg:    "%s keeps its old route, because a route query to %s fails"})
 	ruleRegistersLate = causeRules.Add(blocker.Rule{ID: "registers-late", Kind: blocker.StaleRoute, Params: "BROKER",
 		Source: "BrokerOuterAPI.registerBrokerAll",
 		Msg:    "%s started before it had connected to a NameServer, so it registers 10 s late"})

@@ -131,7 +131,7 @@ func (b *tab) breakAndChange() {
 			{"Replay with mode=controller", `!harms && m.delivered === 3 && elected === 'broker-a-1'`, `leaves out "Promote to master"`},
 		}},
 		{"rabbitmq-queue", []click{
-			{"Kill n1", `m.acked === 1 && w.due === 2`, "has no replica on another node"},
+			{"Kill n1", `m.acked === 1 && w.due === 2`, "no other node has the queue"},
 			{"Replay with queue type=mirrored", `m.acked === 2 && m.duplicates === 1 && elected === 'n2'`, "mirrored | n1, n2, n3"},
 			{"Replay with queue type=quorum", `!harms && ['n2', 'n3'].includes(elected)`, "is elected leader"},
 		}},

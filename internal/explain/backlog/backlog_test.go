@@ -48,7 +48,7 @@ func TestExplain(t *testing.T) {
 		{every: 50 * ms}:                   "about 20 messages/s arrive, but " + pace,
 		{every: 200 * ms, initial: 100}:    "the run starts with a backlog; " + pace,
 		{every: 200 * ms, writes: 10 * s}:  "arrive in a burst; " + pace,
-		{every: 200 * ms, reads: 10 * s}:   "during the read downtime; " + pace,
+		{every: 200 * ms, reads: 10 * s}:   "leaves a backlog; " + pace,
 		{every: 200 * ms, start: 10 * s}:   "start only at 10.0 s; " + pace,
 		{every: 200 * ms, pause: 300 * ms}: "throttled",
 	} {

@@ -31,7 +31,7 @@ var (
 	burst = rules.Add(blocker.Rule{ID: "burst", Params: "CAPACITY",
 		Msg: "the sends that had been held up arrive in a burst; %s"})
 	afterDowntime = rules.Add(blocker.Rule{ID: "after-downtime", Params: "CAPACITY",
-		Msg: "messages pile up during the read downtime; %s"})
+		Msg: "the read downtime leaves a backlog; %s"})
 	lateStart = rules.Add(blocker.Rule{ID: "late-start", Params: "CAPACITY TIME",
 		Msg: "messages pile up because the consumers start only at %[2]s s; %[1]s"})
 )

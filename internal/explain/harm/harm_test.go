@@ -120,7 +120,7 @@ func TestDuplicateAfterATakeover(t *testing.T) {
 	again, h := f.deliver(6*sec, 1, 0, id), result.Harm{Kind: result.HarmDuplicate}
 	require.Equal(t, counts{ruleUnnoticedTakeover.At(first, first).Message().En: 1}, f.explain(h, again))
 	f.losesPower(first, 3*sec)
-	require.Equal(t, counts{"c0 lost power before it had committed what it had processed": 1}, f.explain(h, again))
+	require.Equal(t, counts{"c0 lost power before it had committed its offsets": 1}, f.explain(h, again))
 }
 
 func TestARuleOfTheModelExplainsOnlyItsLines(t *testing.T) {

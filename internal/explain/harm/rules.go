@@ -8,10 +8,10 @@ var rules = blocker.NewTable("harm")
 // Lines of other tables, and the words that join two causes.
 var (
 	ruleNotGuaranteed = rules.Add(blocker.Rule{ID: "not-guaranteed", Kind: blocker.NotGuaranteed, Params: "GUARANTEE",
-		Doc: "the configuration allows the harm; the report quotes the line of the broker's guarantees that says how",
+		Doc: "the configuration allows this outcome; the report quotes the line of the broker's guarantees that says how",
 		Msg: "%s"})
 	ruleKnownDefect = rules.Add(blocker.Rule{ID: "known-defect", Kind: blocker.KnownDefect, Params: "DEFECT",
-		Doc: "a known defect of the version causes the harm; the report describes it and names its source",
+		Doc: "the version has a known defect; the report describes it and names its source",
 		Msg: "%s"})
 	ruleClientRule = rules.Add(blocker.Rule{ID: "client-rule", Kind: blocker.ClientRule, Params: "RULE",
 		Doc: "the client library gives the send up; the report quotes the library's rule for that error",
@@ -61,7 +61,7 @@ var (
 	ruleStoppedInFlight = rules.Add(blocker.Rule{ID: "stopped-in-flight", Kind: blocker.ClientDown, Params: "PRODUCER",
 		Msg: "%s stops before it has a response"})
 	ruleDownInFlight = rules.Add(blocker.Rule{ID: "down-in-flight", Kind: blocker.ServerDown, Params: "BROKER",
-		Msg: "%s goes down while the request is in flight"})
+		Msg: "%s goes down before it responds"})
 )
 
 // The end of a consumer's reading.
@@ -91,7 +91,7 @@ var (
 // Duplicates.
 var (
 	ruleUnacknowledged = rules.Add(blocker.Rule{ID: "unacknowledged", Params: "EVENT",
-		Msg: "%s, and the queue redelivered what was still unacknowledged"})
+		Msg: "%s, and the queue redelivered the unacknowledged messages"})
 	ruleAcksNotStored = rules.Add(blocker.Rule{ID: "acks-not-stored", Params: "FAILURE",
 		Msg: "%s before the queue had stored the consumer's last acknowledgements"})
 	ruleBothSidesDelivered = rules.Add(blocker.Rule{ID: "both-sides-delivered", Kind: blocker.SplitBrain,
@@ -101,7 +101,7 @@ var (
 	ruleNodeMarkedDown = rules.Add(blocker.Rule{ID: "node-marked-down", Kind: blocker.Redelivery, Params: "CONSUMER NODE",
 		Msg: "%s was connected to %s, which the other nodes marked as down, so the queue requeued its unacknowledged messages"})
 	ruleUncommitted = rules.Add(blocker.Rule{ID: "uncommitted", Params: "EVENT",
-		Msg: "%s before it had committed what it had processed"})
+		Msg: "%s before it had committed its offsets"})
 	ruleReadOn = rules.Add(blocker.Rule{ID: "read-on", Params: "EVENT",
 		Msg: "%s; it went on reading without being able to commit, so the group read those records twice"})
 	ruleCommitFailed = rules.Add(blocker.Rule{ID: "commit-failed", Params: "CAUSE CONSUMER EVENT",
@@ -151,7 +151,7 @@ var (
 // Lost, discarded and unread messages.
 var (
 	ruleUnnoticed = rules.Add(blocker.Rule{ID: "unnoticed", Params: "CAUSE SETTING",
-		Msg: "%s; the producer gets no error, because of %s"})
+		Msg: "%s; with %s, the producer gets no error"})
 	ruleNotUpYet = rules.Add(blocker.Rule{ID: "not-up-yet", Params: "FAILURE",
 		Msg: "%s and is not up again yet"})
 	ruleNotWritten = rules.Add(blocker.Rule{ID: "not-written", Kind: blocker.NotGuaranteed, Params: "FAILURE",

@@ -59,7 +59,7 @@ var (
 		result.HarmLost:      {result.EffectLost, "Acknowledged, but lost: no consumer ever processes %s."},
 		result.HarmSkipped:   {result.EffectSkipped, "Skipped: the consumers never process %s."},
 		result.HarmPhantom:   {result.EffectPhantom, "Rejected, but delivered: the consumers process %s."},
-		result.HarmDiscarded: {result.EffectErased, "Consumed, and then erased: the cluster has lost %s, which no consumer can read again."},
+		result.HarmDiscarded: {result.EffectErased, "Lost after delivery: the cluster no longer has %s, which no consumer can read again."},
 		result.HarmFailed:    {result.EffectRejected, "Send failed: the producer gets no acknowledgement for %s."},
 		result.HarmWeak:      {result.EffectWeak, "Weakly acknowledged: the broker's response withholds a guarantee for %s."},
 		result.HarmDuplicate: {result.EffectRepeated, "Duplicated: the consumers process %s more than once."},

@@ -148,15 +148,15 @@ func (b *builder) stall(in *result.Incident, who i18n.Text) i18n.Text {
 	duration := Length(in.Length())
 	switch {
 	case in.Open && in.Side == result.WriteSide && !b.run.External:
-		return i18n.Textf("%s stop for at least %s and have not resumed by the end of the last send", who, duration)
+		return i18n.Textf("%s are down for at least %s and have not recovered by the end of the last send", who, duration)
 	case in.Open && timeOf(in.To) < b.run.Ended-transition:
-		return i18n.Textf("%s stop for at least %s, and the messages that wait are never delivered", who, duration)
+		return i18n.Textf("%s are down for at least %s, and the messages that wait are never delivered", who, duration)
 	case in.Open:
-		return i18n.Textf("%s stop for at least %s and have not resumed by the end of the run", who, duration)
+		return i18n.Textf("%s are down for at least %s and have not recovered by the end of the run", who, duration)
 	case in.Quiet > 0 && timeOf(in.To+in.Quiet) >= b.run.Duration-sim.Millisecond:
-		return i18n.Textf("%s stop for at least %s; after that, no further message is due", who, duration)
+		return i18n.Textf("%s are down for at least %s; after that, no further message is due", who, duration)
 	case in.Quiet > 0:
-		return i18n.Textf("%s stop for at least %s; after that, no message is due until %s", who, duration, clock(in.To+in.Quiet))
+		return i18n.Textf("%s are down for at least %s; after that, no message is due until %s", who, duration, clock(in.To+in.Quiet))
 	case in.Diverted:
 		return i18n.Textf("%s stall or fail for %s, and the sends that succeed then are stored on other partitions or queues", who, duration)
 	case len(b.leaderless(in)) > 0:
@@ -228,7 +228,7 @@ func withRepeats(text i18n.Text, in *result.Incident) i18n.Text {
 	if n < 2 {
 		return text
 	}
-	return i18n.Textf("%s (the longest of %d such incidents between %s and %s)", text, n, clock(in.Occurrences[0][0]), clock(in.Occurrences[n-1][1]))
+	return i18n.Textf("%s (the longest of %d such periods between %s and %s)", text, n, clock(in.Occurrences[0][0]), clock(in.Occurrences[n-1][1]))
 }
 
 // affected names the traffic that an incident hit: "writes", "reads of group g from t0-1 (1 of 3 partitions)".

@@ -88,7 +88,7 @@ func (b *builder) tellReruns() {
 			if c.Remains == 0 {
 				absent = append(absent, c.Text)
 			} else {
-				e.reruns = i18n.Chain(semicolon, e.reruns, i18n.Textf("%s, the longest such incident in this period takes %s", c.Text, Length(c.Remains)))
+				e.reruns = i18n.Chain(semicolon, e.reruns, i18n.Textf("%s, it lasts at most %s in this period", c.Text, Length(c.Remains)))
 			}
 		}
 		if len(absent) > 0 {

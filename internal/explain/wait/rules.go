@@ -7,7 +7,7 @@ var rules = blocker.NewTable("wait")
 // Rules that follow from several lanes together.
 var (
 	likewise = rules.Add(blocker.Rule{ID: "several-clients", Traits: blocker.Connective, Params: "CAUSE CLIENTS",
-		Msg: "%s; the same applies to %s"})
+		Msg: "%s; likewise for %s"})
 	lossyHost = rules.Add(blocker.Rule{ID: "lossy-host", Kind: blocker.SlowNetwork, Params: "HOST", Traits: blocker.Lossy,
 		Msg: "packet loss on the connections of %s forces TCP retransmissions"})
 	heldUp = rules.Add(blocker.Rule{ID: "held-up", Traits: blocker.Connective, Params: "CAUSE",

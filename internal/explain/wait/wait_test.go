@@ -119,7 +119,7 @@ func TestPropose(t *testing.T) {
 
 		"2: 0-10 packet loss on the connections of b3 forces TCP retransmissions": {link("p0", "b3"), link("b3", "b1")},
 
-		"2: 0-10 p0 is stuck; the same applies to p1": {all(stuck.On("p1", blocker.Named("p1"))), all(stuck.On("p0", blocker.Named("p0")))},
+		"2: 0-10 p0 is stuck; likewise for p1": {all(stuck.On("p1", blocker.Named("p1"))), all(stuck.On("p0", blocker.Named("p0")))},
 	} {
 		var got []string
 		for _, p := range Propose(evidence(partitions...), &result.Incident{Side: result.WriteSide, Kind: result.Down, To: result.Int(10)}) {

@@ -9,5 +9,5 @@ faults:
   - {at: 15s, duration: 25s, action: kill, selector: replica}
 x-view: report
 x-must:
-  - {text: "has not reported its replication offset"}
-  - {side: write, kind: degraded, text: "is down, and the master needs a slave"}
+  - {text: "is not replicating yet"}
+  - {side: write, kind: degraded, text: "is down, and a slave must confirm"}
