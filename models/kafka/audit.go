@@ -207,12 +207,29 @@ const (
 // cutWithin returns the first offset in (after, upTo] from which an election left out committed records of a partition.
 func (c *Cluster) cutWithin(part string, after, upTo int64) (int64, bool) {
 	for _, m := range c.w.Trace.Mishaps {
-		if m.Part == part && after < m.From && m.From <= upTo &&
-			(m.What == invariants.LossyRestart || m.What == invariants.UncleanElection || m.What == invariants.ForcedElection) {
+		if m.Part == part && after < m.From && m.From <= upTo && isCut(m) {
 			return m.From, true
 		}
 	}
 	return 0, false
+}
+
+func isCut(m sim.Mishap) bool {
+	return m.What == invariants.LossyRestart || m.What == invariants.UncleanElection || m.What == invariants.ForcedElection
+}
+
+// noteWithheld marks the records that a leader has above its high watermark. A new leader's high watermark can be lower than its
+// predecessor's, so consumers may have received records that the final read misses. From a cut on, other records have their offsets.
+func (c *Cluster) noteWithheld(lead *replica.Partition, name string) {
+	end := lead.LEO()
+	for _, m := range c.w.Trace.Mishaps {
+		if m.Part == name && isCut(m) && (m.To == sim.Whole || m.To > lead.HW()) {
+			end = min(end, m.From)
+		}
+	}
+	if lead.HW() < end {
+		c.w.Befall(sim.Mishap{What: models.Sparse, Part: name, From: lead.HW(), To: end})
+	}
 }
 
 // lacksTransactionCoordinator reports whether a partition of __transaction_state has no leader.
@@ -293,6 +310,7 @@ func (c *Cluster) serve(lead *replica.Partition, name string, logs *invariants.L
 		visit = func(int64, sim.Ref) {}
 	}
 	c.noteOpenTransaction(lead, name)
+	c.noteWithheld(lead, name)
 	follow := c.followTransactions(name)
 	if lead.Stalled() {
 		c.w.Befall(sim.Mishap{What: tooFewInSync, Part: name, From: to, To: lead.LEO()})
