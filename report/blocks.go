@@ -13,19 +13,19 @@ import (
 
 // block is that of a system in the report's language, with its advice. Its fields are exported for the HTML template.
 type block struct {
-	Name, Heading string
-	Lines, Advice []blockLine
+	Name, Heading, Setup string
+	Lines, Advice        []blockLine
 }
 
-// blockLine is a text with what stands before it. Advice has no figure.
+// blockLine is a text with what stands before it. Advice has a label, and the other lines a figure.
 type blockLine struct{ Figure, Label, Text string }
 
 // allSeeds returns what package summary needs of a system that has a valid run.
 func (y *system) allSeeds() summary.System {
-	return summary.System{Chosen: shownRun(y), Runs: y.everySeed, NameSeeds: len(y.runs) > 1}
+	return summary.System{Chosen: shownRun(y), Runs: y.everySeed, NameSeeds: len(y.runs) > 1, HasInvalidRuns: len(y.valid()) < len(y.runs)}
 }
 
-// blocks returns the blocks of the systems to which something notable happened.
+// blocks returns the block of each system that has a valid run. The many cases of a matrix have only those with something to tell.
 func (t *table) blocks(otherSeedsOnly bool) (list []block) {
 	for _, y := range t.s.systems {
 		if len(y.everySeed) == 0 {
@@ -35,13 +35,13 @@ func (t *table) blocks(otherSeedsOnly bool) (list []block) {
 		sys := y.allSeeds()
 		sys.OtherSeedsOnly = otherSeedsOnly
 		told := summary.Compose(sys)
-		if told.Heading.IsZero() {
+		if len(told.Lines) == 0 && (otherSeedsOnly || t.s.Case != nil) {
 			continue
 		}
 
-		b := block{Name: y.name, Heading: t.keep(told.Heading)}
+		b := block{Name: y.name, Heading: t.keep(told.Heading), Setup: t.keep(told.Setup)}
 		for _, l := range told.Lines {
-			b.Lines = append(b.Lines, blockLine{t.keep(l.Figure), t.in(l.What), t.keep(l.Cause)})
+			b.Lines = append(b.Lines, blockLine{Figure: t.keep(l.Figure), Text: t.keep(summary.WordSentence(l))})
 		}
 		for _, fix := range told.Fixes() {
 			b.Advice = append(b.Advice, t.wordFix(y, fix)...)
@@ -56,6 +56,13 @@ func (t *table) blocks(otherSeedsOnly bool) (list []block) {
 		list = append(list, b)
 	}
 	return list
+}
+
+// hasSetups reports whether the block of every system names its broker and version.
+func (t *table) hasSetups() bool {
+	return t.s.Case == nil && !slices.ContainsFunc(t.s.systems, func(y *system) bool {
+		return len(y.everySeed) == 0 || summary.FindSetup(shownRun(y)).IsZero()
+	})
 }
 
 // keep returns a text of a block in the report's style. No line breaks within a time or a flag.
@@ -81,18 +88,19 @@ func Explained(f *result.File) (runs []*result.Result) {
 	return runs
 }
 
-// printBlocks prints blocks, with the figures and the labels of each in columns.
+// printBlocks prints blocks, with the figures of each in a column.
 func (t *table) printBlocks(list []block) {
 	for _, b := range list {
 		t.line()
 		t.titled(b.Name, b.Heading, 4)
+		t.paragraph(cell{text: "  "}, cell{b.Setup, faint}, 2)
 
-		figures, labels := 0, 0
+		figures := 0
 		for _, l := range b.Lines {
-			figures, labels = max(figures, layout.Columns(l.Figure)), max(labels, layout.Columns(l.Label))
+			figures = max(figures, layout.Columns(l.Figure))
 		}
 		for _, l := range b.Lines {
-			t.printLine("  "+padding(l.Figure, figures)+released(l.Figure)+"  "+l.Label+padding(l.Label, labels), l.Text)
+			t.printLine("  "+padding(l.Figure, figures)+released(l.Figure), l.Text)
 		}
 
 		width := max(layout.Columns(t.say(labelPlan)), layout.Columns(t.say(labelCost)))

@@ -101,26 +101,20 @@ faults: [{at: 5s, duration: 15s, action: kill, selector: n3}]`,
 	}
 }
 
-func TestTheCauseOfAHarmHasMostOfItsMessages(t *testing.T) {
-	cause := func(rule string, count int64) result.Reason {
-		return result.Reason{Rule: rule, Count: count, Text: result.Text{En: rule}}
-	}
-	allowed := func(rule string, count int64) result.Reason {
-		why := cause(rule, count)
-		why.Blocker, why.Setting, why.Value = "not-guaranteed", "producer.acks", "1"
-		return why
-	}
-	for want, reasons := range map[string][]result.Reason{
-		"a Details": {cause("a", 99), cause("b", 1)},
-		"for 60 of them, a; for 40 of them, b Details":          {cause("b", 40), cause("a", 60)},
-		"for 60 of them, a; for 40 of them, b (acks=1) Details": {allowed("b", 40), allowed("a", 60)},
-		"a (70 of the messages) Details":                        {cause("a", 70)},
-		"mqsim cannot name one main cause":                      {cause("a", 25), cause("b", 25), cause("c", 25), cause("d", 25)},
-		"acks=1 allows this in several ways":                    {allowed("a", 25), allowed("b", 25), allowed("c", 25), allowed("d", 25)},
+func TestEverySystemHasItsSetupInEveryFormat(t *testing.T) {
+	f := runText(t, `duration: 4s
+workload: {producerRate: 10}
+systems: {kafka: {version: "4.3"}, rocketmq: {version: "5.5", broker: {brokerRole: SYNC_MASTER}}}`)
+	for lang, wanted := range map[string][]string{
+		"en": {"no message was lost; there was no downtime", "s default; Kafka", "MASTER that waits for no slave"},
+		"zh": {"没有消息丢失；没有中断", "mqsim 的默认值", "inSyncReplicas=1"},
 	} {
-		r := draw{lost: 100}.result(1)
-		r.Harms[0].Reasons = reasons
-		require.Contains(t, screenOf(t, r), "100 lost "+when+want)
+		for format, details := range map[string]string{"table": "--timeline", "markdown": "<details", "html": `<details class="rest"`} {
+			text, _, _ := strings.Cut(oneLine(render(t, format, f, Options{Lang: lang})), details)
+			for _, want := range wanted {
+				require.Contains(t, strings.ReplaceAll(text, " ", ""), strings.ReplaceAll(want, " ", ""), format)
+			}
+		}
 	}
 }
 

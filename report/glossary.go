@@ -42,7 +42,7 @@ func glossary() []meaning {
 		{words{labelGap}, "The longest time between two successful requests from any client. Unlike downtime, it includes pauses shorter than the " +
 			"SLO, but one healthy partition can mask an unavailable one. See write_outage."},
 		{append(pageWords("KeyLost"), labelLost), "Messages that were acknowledged, were delivered to no consumer, and can no longer be read from the cluster."},
-		{words{labelExpired, "expired"}, "Acknowledged messages that a configured TTL, length limit or retention removed before any " +
+		{words{labelExpired, "expired", "dropped"}, "Acknowledged messages that a configured TTL, length limit or retention removed before any " +
 			"consumer received them. The metric lost includes them."},
 		{words{labelSkipped}, "Acknowledged messages that are still in the cluster, but that a consumer group skipped and never received."},
 		{words{labelCorrupted, labelPhantom}, "Corrupted: delivered with a damaged body. Phantom: delivered although the send was rejected."},
@@ -55,17 +55,17 @@ func glossary() []meaning {
 			"The link, disk, CPU or thread that was at least 80 percent busy. If there is none, the offered rate or the wait for responses set the pace."},
 		{words{labelFailed, "failed sends"}, "Messages that were due but never acknowledged: rejected, never sent, or with an unknown outcome. See failed_sends."},
 		{words{labelAttempts}, "Sends of a real client that a served cluster saw and did not acknowledge. A retry may have succeeded."},
-		{words{summary.LabelRefused}, "Sends that the broker or the client library rejected."},
-		{words{"never\nsent", summary.LabelNeverSent},
+		{words{"refused"}, "Sends that the broker or the client library rejected."},
+		{words{"never\nsent"},
 			"Messages that were due, but that the application never handed to the client library, because it was blocked or not running."},
-		{words{"unknown\noutcome", summary.LabelUnknown},
+		{words{"unknown\noutcome", "unknown"},
 			"Sends without a definite response, such as after a timeout: the broker may or may not have stored the message."},
-		{append(pageWords("Rest"), summary.LabelDisrupted, summary.LabelMore, labelDetails), "The time in which messages were late or failed, " +
-			"on either side. Up to four waits explain it. --timeline shows all waits, all outcomes of messages and their causes."},
+		{append(pageWords("Rest"), labelDetails), "An explanation tells the longest waits, and the most frequent reasons for each outcome of messages. " +
+			"--timeline shows all of them, with the events of the run."},
 		{words{summary.LabelNoService, summary.LabelNoWrites, summary.LabelNoReads}, "A wait in which sends, or the delivery of stored messages, " +
 			"or both stalled or failed. It concerned all clients, unless its line names some."},
-		{words{summary.LabelSlowWrites, summary.LabelSlowReads, summary.LabelSomeFail}, "A wait in which messages still got through, " +
-			"but later than the SLO allows, or not all of them."},
+		{words{summary.LabelSlowService, summary.LabelSlowWrites, summary.LabelSlowReads, summary.LabelSomeFail},
+			"A wait in which messages still got through, but later than the SLO allows, or not all of them."},
 		{words{labelCauses}, "The summary table of a scenario with cases has the worst seed of each system. " +
 			"9 / 30 s: all producers or all consumers were down for 9 s, and the last client for 30 s."},
 		{words{labelInjected}, "The faults and operations that took effect."},

@@ -21,21 +21,22 @@ func TestEachTopicHasItsOwnCause(t *testing.T) {
 	}
 	r := draw{}.result(1)
 	r.Load.Streams, r.Incidents = 4, []result.Incident{down(57, "a/logs-0", "b/pay-ments-1")}
-	require.Contains(t, screenOf(t, r), "0–57 s no writes on logs and pay-ments: election Details")
+	require.Contains(t, screenOf(t, r), "0–57 s No writes (on logs and pay-ments): election. Details")
 
 	r.Incidents[0].ByPartition = []result.PartitionReasons{
 		{Partitions: []string{"a/logs-0"}, Reasons: because("one replica", 57)}, {Partitions: []string{"b/pay-ments-1"}, Reasons: because("election", 55)},
 	}
-	require.Contains(t, screenOf(t, r), "no writes on logs: one replica 0–55 s no writes on pay-ments: election Details")
+	require.Contains(t, screenOf(t, r), "No writes (on logs): one replica. 0–55 s No writes (on pay-ments): election. Details")
 
 	r.Harms = []result.Harm{
 		{Kind: result.HarmLost, Count: 3, Partitions: []string{"a/audit-0"}, Reasons: because("truncated", 0)},
 		{Kind: result.HarmLost, Count: 90, Partitions: []string{"a/logs-0", "a/logs-1"}, Reasons: because("unflushed", 0)},
 	}
-	require.Contains(t, screenOf(t, r), "90 lost in logs, "+when+"unflushed 3 lost in audit, "+when+"truncated Details")
+	require.Contains(t, screenOf(t, r),
+		"90 messages were lost (written then, in logs): unflushed. 0.0 s 3 messages were lost (written then, in audit): truncated. Details")
 
 	r.Load.Streams = 1
-	require.Contains(t, screenOf(t, r), "93 lost "+when+"unflushed Details")
+	require.Contains(t, screenOf(t, r), "90 messages were lost (written then): unflushed. 0.0 s 3 messages were lost (written then): truncated.")
 }
 
 func TestAFailedExpectationGetsItsCause(t *testing.T) {
@@ -48,21 +49,21 @@ func TestAFailedExpectationGetsItsCause(t *testing.T) {
 	require.NotContains(t, screenOf(t, r), "a retry", "one message is not notable")
 
 	r.Expectations = append(r.Expectations, result.Expectation{Check: "duplicates == 0"})
-	require.Contains(t, screenOf(t, r), "the master is down 1 duplicated a retry Fix idempotence=true: duplicated 1 → 0")
+	require.Contains(t, screenOf(t, r), "The master is down. 0.0 s 1 message was duplicated: a retry. Fix idempotence=true: duplicated 1 → 0")
 
 	r.Metrics["writes_stopped"] = 0
 	r.Incidents, r.Expectations = nil, []result.Expectation{{Check: "write_outage < 100ms"}}
-	require.Contains(t, screenOf(t, r), "disrupted for 0.5 s 0.0–0.5 s no writes a handover")
+	require.Contains(t, screenOf(t, r), "0.0–0.5 s No writes: a handover.")
 }
 
 func TestALossIsBlamedOnlyForAStopThatDowntimeLeaves(t *testing.T) {
 	r := draw{lost: 9}.result(1)
 	r.Metrics["deliveries_stopped"] = result.Int(39)
 	r.Incidents = []result.Incident{outage(result.WriteSide, 0, 20, "election", "a", "b"), outage(result.ReadSide, 20, 19, "stale route", "a", "b")}
-	require.NotContains(t, screenOf(t, r), "therefore")
+	require.NotContains(t, screenOf(t, r), "delivered nothing")
 
 	r.Incidents = []result.Incident{outage(result.ReadSide, 20, 3, "stale route", "a", "b")}
-	require.Contains(t, screenOf(t, r), "therefore delivered nothing for 36 s")
+	require.Contains(t, screenOf(t, r), "delivered nothing for 36 s")
 }
 
 func TestWeakAcksAreAWaitWithACount(t *testing.T) {
@@ -72,18 +73,25 @@ func TestWeakAcksAreAWaitWithACount(t *testing.T) {
 	r.Incidents = []result.Incident{slow(outage(result.WriteSide, 0, 67, "no slave", "a", "b"))}
 	r.Incidents[0].Weak = 670
 	require.Contains(t, screenOf(t, r),
-		"writes were degraded for 67 s; 670 messages weakly acknowledged (SLAVE_NOT_AVAILABLE) 0–67 s weak acks no slave Details")
+		"writes were degraded for 67 s; 670 messages were weakly acknowledged 0–67 s Weak acks: no slave. Details")
 }
 
-func TestTheHeadingHasVersionsAndTheSizeOfFaults(t *testing.T) {
-	text := oneLine(render(t, "table", runText(t, `duration: 4s
+func TestAReportHasVersionsAndTheSizeOfFaults(t *testing.T) {
+	f := runText(t, `duration: 4s
 workload: {producerRate: 10}
 systems: {old: {model: rabbitmq, version: "3.10"}, new: {model: rabbitmq, version: "4.1"}, kafka: {version: "3.9", coordination: zookeeper}}
 faults:
   - {at: 1s, duration: 1s, action: loss, selector: primary, percent: 3}
   - {at: 1s, duration: 1s, action: delay, selector: primary, latency: 100ms, jitter: 5ms}
-  - {at: 1s, duration: 1s, action: cpu, selector: primary}`), Options{}))
-	require.Regexp(t, `RabbitMQ 3\.10\.\d+ \(old\), RabbitMQ 4\.1\.\d+ \(new\), Kafka 3\.9\.\d+ with ZooKeeper;`, text)
+  - {at: 1s, duration: 1s, action: cpu, selector: primary}`)
+	text := oneLine(render(t, "table", f, Options{}))
+	require.Regexp(t, `old: .* RabbitMQ 3\.10\.\d+, .* new: .* RabbitMQ 4\.1\.\d+, .* kafka: .* Kafka 3\.9\.\d+ with ZooKeeper,`, text)
+	require.Equal(t, 1, strings.Count(text, "Kafka 3.9"), text)
+
+	for _, r := range f.Results {
+		r.Story = nil // as in a baseline
+	}
+	require.Regexp(t, `RabbitMQ 3\.10\.\d+ \(old\), RabbitMQ 4\.1\.\d+ \(new\), Kafka 3\.9\.\d+ with ZooKeeper;`, screenOf(t, f.Results...))
 	require.Regexp(t, `loss 3 % on primary at 1 s.*delay primary latency=100ms jitter=5ms at.*cpu primary factor=10 at`, text)
 }
 

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/junit"
+	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -139,6 +140,9 @@ func failureText(s *section, y *system, r *result.Result, x result.Checked) stri
 		if optOut := c.wordOptOut(); c.IsSame(x.Expectation) && !optOut.IsZero() {
 			text += released(optOut.En) + "\n"
 		}
+	}
+	if setup := summary.FindSetup(r); !setup.IsZero() {
+		text += setup.In("en") + "\n"
 	}
 	if x.Seed != r.Seed { // the losses and the timeline are those of the run's own seed
 		return text

@@ -17,31 +17,28 @@ func TestALossLineSaysWhichMessages(t *testing.T) {
 		return result.Harm{Kind: result.HarmLost, Count: 10, First: result.Int(first), Last: result.Int(last), Storage: s, Reasons: because("why", 0)}
 	}
 	gone := result.Storage{Gone: 10}
-	unconfirmed, skipped := lost(3, 3, gone), lost(3, 4, result.Storage{Readable: 10})
-	older, corrupted := lost(3, 4, result.Storage{}), lost(3, 4, result.Storage{})
-	unconfirmed.By, skipped.Kind, older.Kind, corrupted.Kind = "acks=0", result.HarmSkipped, result.HarmSkipped, result.HarmCorrupted
+	skipped, corrupted := lost(3, 4, result.Storage{Readable: 10}), lost(3, 4, result.Storage{})
+	skipped.Kind, corrupted.Kind = result.HarmSkipped, result.HarmCorrupted
 	undelivered := corrupted
 	corrupted.Clients = []string{"consumer-0"}
 
 	for want, harms := range map[string][]result.Harm{
-		"20 lost acknowledged at 1.0–2.0 s and 5.0–9.0 s, no longer stored":      {lost(5, 9, gone), lost(1, 2, gone)},
-		"10 lost acknowledged up to 2.0 s, no longer stored":                     {lost(-4, 2, gone)},
-		"10 lost acknowledged at 3.0 s, still on a disk but not readable":        {lost(3, 3, result.Storage{Stranded: 10})},
-		"10 lost acknowledged at 3.0 s, no longer readable":                      {lost(3, 3, result.Storage{})},
-		"10 lost sent at 3.0 s, no longer stored":                                {unconfirmed},
-		"10 skipped acknowledged at 3.0–4.0 s, still stored":                     {skipped},
-		"10 skipped acknowledged at 3.0–4.0 s":                                   {older},
-		"10 corrupted delivered at 3.0–4.0 s":                                    {corrupted},
-		"10 corrupted found by the final read":                                   {undelivered},
-		"4 of them still on a disk but not readable, 6 of them no longer stored": {lost(3, 3, result.Storage{Stranded: 4, Gone: 6})},
+		"1–9 s 20 messages were lost (at 1.0–2.0 s and 5–9 s, no longer stored)":       {lost(5, 9, gone), lost(1, 2, gone)},
+		"up to 2 s 10 messages were lost (written then, no longer stored)":             {lost(-4, 2, gone)},
+		"3.0 s 10 messages were lost (written then, still on a disk but not readable)": {lost(3, 3, result.Storage{Stranded: 10})},
+		"3.0 s 10 messages were lost (written then)":                                   {lost(3, 3, result.Storage{})},
+		"3.0–4.0 s 10 messages were skipped (written then, still stored)":              {skipped},
+		"3.0–4.0 s 10 messages were corrupted":                                         {corrupted},
+		"no downtime 10 messages were corrupted":                                       {undelivered},
+		"4 of them still on a disk but not readable, 6 of them no longer stored)":      {lost(3, 3, result.Storage{Stranded: 4, Gone: 6})},
 	} {
 		r := draw{}.result(1)
 		r.Harms = harms
-		require.Contains(t, screenOf(t, r), want+": why Details")
+		require.Contains(t, screenOf(t, r), want+": why. Details")
 	}
 }
 
-func TestEachPeriodOfALossHasItsLine(t *testing.T) {
+func TestEachReasonOfALossHasItsCountAndPeriod(t *testing.T) {
 	cause := func(rule string, from, to, count int64) result.Reason {
 		return result.Reason{Rule: rule, Text: result.Text{En: rule}, From: result.Int(from), To: result.Int(to), Count: count}
 	}
@@ -49,26 +46,19 @@ func TestEachPeriodOfALossHasItsLine(t *testing.T) {
 	crash.Because, wipe.Because, wipe.Text.En = "crashed", "wiped", "wiped tail"
 
 	for want, reasons := range map[string][]result.Reason{
-		"60 lost acknowledged at 5.0–6.0 s, no longer stored: a 40 lost acknowledged at 50.0–51.0 s, no longer stored: b": {
-			cause("a", 5, 6, 60), cause("b", 50, 51, 40),
-		},
-		"60 lost acknowledged at 5.0–6.0 s, no longer stored: tail 40 lost acknowledged at 50.0–51.0 s, no longer stored: wiped tail": {crash, wipe},
-		"100 lost acknowledged at 5.0–20.0 s, no longer stored: for 40 of them, b; for 60 of them, a": {
-			cause("a", 10, 20, 60), cause("b", 5, 10, 40),
-		},
+		"5–10 s 40 lost: b. 10–20 s 60 lost: a.":                    {cause("a", 10, 20, 60), cause("b", 5, 10, 40)},
+		"5.0–6.0 s 60 lost: tail. 50.0–51.0 s 40 lost: wiped tail.": {crash, wipe},
+		"5–10 s 99 lost: a. 10.0 s 1 message was lost: b.":          {cause("a", 5, 10, 99), cause("b", 10, 10, 1)},
 
-		// The first cause recurs after the second.
-		"90 lost acknowledged at 5.0–80.0 s, no longer stored: a 10 lost acknowledged at 40.0 s, no longer stored: b": {
-			cause("a", 5, 80, 90), cause("b", 40, 40, 10),
-		},
-		// The last line has all that remains.
-		"no longer stored: b 30 lost acknowledged at 30.0 s and 40.0 s, no longer stored: for 20 of them, c; for 10 of them, d": {
-			cause("a", 10, 10, 40), cause("b", 20, 20, 30), cause("c", 30, 30, 20), cause("d", 40, 40, 10),
+		"0.0 s 30 lost: the result does not record the cause. 5–10 s 70 lost: a.": {cause("a", 5, 10, 70)},
+		"10.0 s 40 lost: a. 20.0 s 28 lost: b. 30.0 s 20 lost: c. For 2 other reasons, 12 lost; see --timeline.": {
+			cause("a", 10, 10, 40), cause("b", 20, 20, 28), cause("c", 30, 30, 20), cause("d", 40, 40, 10), cause("e", 1, 1, 2),
 		},
 	} {
 		r := draw{lost: 100}.result(1)
 		r.Harms[0].Reasons, r.Harms[0].Storage = reasons, result.Storage{Gone: 100}
-		require.Contains(t, screenOf(t, r), want+" Details")
+		brief := strings.NewReplacer(" (written then, no longer stored)", "", "messages were ", "").Replace(screenOf(t, r))
+		require.Contains(t, brief, want+" Details")
 	}
 }
 
@@ -80,26 +70,27 @@ func TestALineClaimsOnlyWhatIsKnownOfItsOwnMessages(t *testing.T) {
 	h.Reasons = []result.Reason{
 		{Rule: "a", Text: result.Text{En: "a"}, Count: 80}, {Rule: "b", Text: result.Text{En: "b"}, From: result.Int(50), To: result.Int(50), Count: 20},
 	}
-	require.Contains(t, screenOf(t, r), "80 lost acknowledged at 0.0 s, no longer readable: a 20 lost acknowledged at 50.0 s, no longer readable: b")
+	require.Contains(t, screenOf(t, r), "80 messages were lost (written then): a. 50.0 s 20 messages were lost (written then): b.")
 }
 
-func TestGroupsThatSkipOtherMessagesForOneCauseShareALine(t *testing.T) {
+func TestEachGroupThatSkipsHasItsLine(t *testing.T) {
 	r := draw{}.result(1)
 	r.Harms = []result.Harm{
 		{Kind: result.HarmSkipped, Subscriber: "a", Count: 40, Reasons: because("reset", 0)},
 		{Kind: result.HarmSkipped, Subscriber: "b", Count: 30, Reasons: because("reset", 0)},
 	}
-	require.Contains(t, screenOf(t, r), "70 skipped for groups a and b, acknowledged")
+	require.Contains(t, screenOf(t, r),
+		"40 messages were skipped (written then, for group a): reset. 0.0 s 30 messages were skipped (written then, for group b)")
 
 	r.Model, r.Harms = "rabbitmq", r.Harms[:1]
 	r.Ledger.Reads = []result.ReadOutcomes{{Subscriber: "a"}, {Subscriber: "b"}}
-	require.Contains(t, screenOf(t, r), "40 skipped for the consumers of a, acknowledged")
+	require.Contains(t, screenOf(t, r), "40 messages were skipped (written then, for the consumers of a)")
 }
 
 func TestAnotherSeedDoesNotBorrowTheCauseOfALine(t *testing.T) {
 	r := withSeeds(draw{lost: 5}, draw{lost: 80})
 	r.Spread.Runs[0].Harms[0].Cause = "stranded"
-	require.Contains(t, screenOf(t, r), "the slave lacked them (80 with --seed 2, where the cause differs)")
+	require.Contains(t, screenOf(t, r), "the slave lacked them. --seed 2 80 messages were lost. Details")
 }
 
 func TestEachLossHasAFixOrSaysThatNoneWasFound(t *testing.T) {
@@ -125,7 +116,7 @@ func TestEachLossHasAFixOrSaysThatNoneWasFound(t *testing.T) {
 		// A shorter outage moves the loss by chance.
 		"Fix none was found for the lost and erased messages": {advice: []result.Advice{fix("write_downtime", "x=1", harms(0, 0))}},
 		// Without a search, nothing is known about a fix.
-		"truncated Details": {},
+		"truncated. Details": {},
 	} {
 		r := draw{lost: 9}.result(1)
 		r.Harms = append(r.Harms, result.Harm{Kind: result.HarmDiscarded, Count: 4, Reasons: because("truncated", 0)})
@@ -155,25 +146,21 @@ func TestTheTimelineHasTheFixOfEachLoss(t *testing.T) {
 	require.Contains(t, lines[1], "z=1 eliminates erased messages")
 }
 
-func TestFailedSendsAreToldApart(t *testing.T) {
-	failed := func(kind result.HarmKind, status string, n int64) result.Harm {
-		return result.Harm{Kind: kind, Status: status, Count: n, Reasons: because("why", 0)}
+func TestFailedSendsGetALineUnlessTheWaitsExplainThem(t *testing.T) {
+	failed := []result.Harm{
+		{Kind: result.HarmFailed, Count: 20, Reasons: because("why", 0)}, {Kind: result.HarmUnknown, Count: 30, Reasons: because("why", 0)},
 	}
-	refused, unknown, unsent := failed(result.HarmFailed, "busy", 20), failed(result.HarmUnknown, "", 30), failed(result.HarmFailed, result.Unsent, 40)
-
 	r := draw{writes: 9}.result(1)
-	r.Harms = []result.Harm{refused, unknown, unsent}
-	r.Flow = []result.Flow{{Told: "unknown", Received: "once", Count: 7}, {Told: "unknown", Received: "never", Count: 23}, {Told: "acked", Count: 5}}
-	require.Contains(t, screenOf(t, r), "writes stopped for 9.0 s; sends: 20 refused, 30 unknown (7 delivered), 40 never sent")
+	r.Harms = failed
+	require.Contains(t, screenOf(t, r), "The master is down. 0.0 s 50 sends failed: why. Details")
 
-	for want, harms := range map[string][]result.Harm{
-		"20 refused why (--seed 2)": {refused}, "30 unknown why (--seed 2)": {unknown}, "40 never sent why (--seed 2)": {unsent},
-		"50 failed why (sends: 20 refused, 30 unknown; --seed 2)": {refused, unknown},
-	} {
-		r := withSeeds(draw{}, draw{})
-		r.Spread.Runs[0].Harms = harms
-		require.Contains(t, screenOf(t, r), want)
-	}
+	r.Incidents[0].Failed = 50
+	r.Flow = []result.Flow{{Told: "unknown", Received: "once", Count: 7}, {Told: "unknown", Received: "never", Count: 23}, {Told: "acked", Count: 5}}
+	require.Contains(t, screenOf(t, r), "The master is down. 7 failed sends were delivered anyway, so a retry would duplicate them. Details")
+
+	r = withSeeds(draw{}, draw{})
+	r.Spread.Runs[0].Harms = failed
+	require.Contains(t, screenOf(t, r), "--seed 2 0.0 s, 50 sends failed: why.")
 }
 
 func TestAPlanNamesTheSettingsWithWhichItWasTested(t *testing.T) {

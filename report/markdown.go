@@ -193,8 +193,12 @@ func (t *table) unfolded() string {
 func (t *table) markdownBlock(b block) {
 	t.line()
 	t.line(t.join(colon, "**"+layout.Escape(b.Name)+"**", escaped(b.Heading)))
+	t.markdownParagraph(b.Setup)
+	if len(b.Lines)+len(b.Advice) > 0 {
+		t.line()
+	}
 	for _, l := range slices.Concat(b.Lines, b.Advice) {
-		t.line("- ", escaped(t.say(colon, strings.TrimSpace(l.Figure+" "+l.Label), l.Text)))
+		t.line("- ", escaped(t.join(colon, l.Figure+l.Label, l.Text)))
 	}
 }
 

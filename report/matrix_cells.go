@@ -103,7 +103,7 @@ func (t *table) listHarmRanges(o *outcome) (list []string) {
 
 func (t *table) wordLines(lines []result.BlockLine) (list []string) {
 	for _, l := range lines {
-		list = append(list, t.say(colon, l.What, l.Cause))
+		list = append(list, t.join(colon, t.in(l.Figure), t.in(l.What), t.in(l.Cause)))
 	}
 	return list
 }

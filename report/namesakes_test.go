@@ -56,15 +56,15 @@ func TestAMessageThatTwoGroupsSkipCountsOnce(t *testing.T) {
 
 	assert.Equal(t, r.Metrics["skipped"].Whole(), r.Missing())
 	screen := screenOf(t, r)
-	assert.Contains(t, screen, "kafka: "+skipped+" messages skipped")
-	assert.Regexp(t, skipped+` skipped for group new-\d`, screen)
+	assert.Contains(t, screen, "kafka: "+skipped+" messages were skipped")
+	assert.Regexp(t, skipped+` messages were skipped \(written then, for group new-\d`, screen)
 }
 
 func TestEachTopicKeepsItsOwnSkippedMessages(t *testing.T) {
 	r := runText(t, strings.Replace(twoGroupsSkip, "streams: [", "streams: [{name: pay, producers: [{rate: 20}], consumers: [{group: new}]}, ", 1)).Results[0]
 	screen := screenOf(t, r)
-	assert.Regexp(t, `skipped in audit, for group new-[12]`, screen)
-	assert.Contains(t, screen, fmt.Sprintf("%d skipped in pay, for group new-0, acknowledged", r.Ledger.Reads[0].Skipped))
+	assert.Regexp(t, `skipped \(written then, in audit, for group new-[12]`, screen)
+	assert.Contains(t, screen, fmt.Sprintf("%d messages were skipped (written then, in pay, for group new-0", r.Ledger.Reads[0].Skipped))
 }
 
 func TestGroupsThatSkipPartlyTheSameMessagesGetALineEach(t *testing.T) {
@@ -74,7 +74,7 @@ func TestGroupsThatSkipPartlyTheSameMessagesGetALineEach(t *testing.T) {
 		{Kind: result.HarmSkipped, Subscriber: "b", Count: 30, Shared: 5, Reasons: because("reset", 0)},
 		{Kind: result.HarmSkipped, Subscriber: "c", Count: 9, Shared: 9, Reasons: because("reset", 0)},
 	}
-	assert.Regexp(t, `65 messages skipped 40 skipped for group a \(also affected: c\), .* 30 skipped for group b, `, screenOf(t, r))
+	assert.Regexp(t, `65 messages were skipped.* 40 messages .*group a\).* 30 messages .*group b\).* 9 messages .*group c\)`, screenOf(t, r))
 }
 
 func TestNoColumnContradictsTheCheckOfItsName(t *testing.T) {

@@ -13,9 +13,6 @@ import (
 // draw is what one seed gives: seconds of downtime, and lost messages.
 type draw struct{ writes, reads, lost int64 }
 
-// when begins the line of a loss that has no times.
-const when = "acknowledged at 0.0 s, no longer readable: "
-
 func (d draw) result(seed uint64) *result.Result {
 	r := &result.Result{
 		Scenario: "s", System: "rocketmq", Model: "rocketmq", Seed: seed, Verdict: result.Pass, Ledger: &result.Ledger{},
@@ -67,12 +64,24 @@ func TestACellIsTheRangeOverAllSeeds(t *testing.T) {
 		draws        []draw
 		row, heading string
 	}{
-		{[]draw{{writes: 20}, {writes: 21}, {writes: 20}}, "0 0 - writes 20–21 s reads 0 s", "writes stopped for 20 s 0–20 s"},
-		{[]draw{{writes: 9}, {writes: 7}, {writes: 8}}, "0 0 - writes 7.0–9.0 s reads 0 s", "writes stopped for 9.0 s 0–9 s"},
-		{[]draw{{writes: 6}, {writes: 3}, {writes: 28}}, "0 0 - writes 3–28 s reads 0 s", "writes stopped for 6.0 s; up to 28 s with --seed 3 0–6 s"},
-		{[]draw{{}, {lost: 97}, {}}, "0–97 0", "up to 97 messages lost (1 of 3 seeds) 97 lost " + when + "the slave lacked them (--seed 2)"},
-		{[]draw{{lost: 5}, {}, {}}, "0–5 0", "up to 5 messages lost (1 of 3 seeds) 5 lost " + when + "the slave lacked them Details"},
-		{[]draw{{lost: 5}, {lost: 80}}, "5–80 0", "up to 80 messages lost 5 lost " + when + "the slave lacked them (80 with --seed 2)"},
+		{
+			[]draw{{writes: 20}, {writes: 21}, {writes: 20}}, "0 0 - writes 20–21 s reads 0 s",
+			"no message was lost; writes were down for 20 s 0–20 s The master is down. Details",
+		},
+		{[]draw{{writes: 9}, {writes: 7}, {writes: 8}}, "0 0 - writes 7.0–9.0 s reads 0 s", "no message was lost; writes were down for 9.0 s 0–9 s"},
+		{
+			[]draw{{writes: 6}, {writes: 3}, {writes: 28}}, "0 0 - writes 3–28 s reads 0 s",
+			"no message was lost; writes were down for 6.0 s 0–6 s The master is down. --seed 3 Writes were down for 28 s. Details",
+		},
+		{
+			[]draw{{}, {lost: 97}, {}}, "0–97 0",
+			"97 messages were lost with --seed 2; there was no downtime --seed 2 0.0 s, 97 messages were lost (written then): the slave lacked them.",
+		},
+		{[]draw{{lost: 5}, {}, {}}, "0–5 0", "5 messages were lost; there was no downtime 0.0 s 5 messages were lost (written then): the slave lacked them. Details"},
+		{
+			[]draw{{lost: 5}, {lost: 80}}, "5–80 0",
+			"5 messages were lost; there was no downtime 0.0 s 5 messages were lost (written then): the slave lacked them. --seed 2 80 messages were lost. Details",
+		},
 	} {
 		text := screenOf(t, withSeeds(c.draws...))
 		require.Contains(t, text, "rocketmq "+c.row)
@@ -81,7 +90,30 @@ func TestACellIsTheRangeOverAllSeeds(t *testing.T) {
 }
 
 func TestALossDoesNotHideTheOutage(t *testing.T) {
-	require.Regexp(t, `7 messages lost .*; writes stopped for 25 s.*7 lost`, screenOf(t, withSeeds(draw{writes: 25}, draw{writes: 25, lost: 7})))
+	require.Regexp(t, `7 messages were lost with --seed 2; writes were down for 25 s.*7 messages were lost`, screenOf(t, withSeeds(draw{writes: 25}, draw{writes: 25, lost: 7})))
+}
+
+func TestNoLossIsClaimedOnlyIfItWasChecked(t *testing.T) {
+	const unchecked = "a loss cannot be ruled out"
+	for name, c := range map[string]struct {
+		change func(*result.Result)
+		want   string
+	}{
+		"healthy":         {func(*result.Result) {}, "no message was lost; there was no downtime"},
+		"an invalid seed": {func(r *result.Result) { r.Spread.Runs[0] = result.SeedRun{Seed: 2, Verdict: result.Invalid} }, unchecked},
+		"a lower bound":   {func(r *result.Result) { r.LowerBounds = []string{"lost"} }, unchecked},
+		"not measured":    {func(r *result.Result) { delete(r.Metrics, "lost") }, unchecked},
+		"a miss":          {func(r *result.Result) { r.Missed = []result.Miss{{Count: 3}} }, "a subscriber missed messages"},
+		"a purge":         {func(r *result.Result) { r.Ledger.Released = map[string]int64{"purged": 3} }, "some messages were not delivered"},
+		"a filter":        {func(r *result.Result) { r.Ledger.Released = map[string]int64{"filtered": 3} }, "no message was lost"},
+		"a skip elsewhere": {
+			func(r *result.Result) { r.Spread.Runs[0].Harms = []result.Harm{{Kind: result.HarmSkipped, Count: 1}} }, "1 message was skipped with --seed 2",
+		},
+	} {
+		r := withSeeds(draw{}, draw{})
+		c.change(r)
+		require.Contains(t, screenOf(t, r), "rocketmq: "+c.want, name)
+	}
 }
 
 func TestALossOnAnotherSeedIsInEveryFormat(t *testing.T) {
@@ -96,7 +128,7 @@ func TestALossOnAnotherSeedIsInEveryFormat(t *testing.T) {
 				"With seed 1: Nothing is lost."} {
 				require.Contains(t, text, want, format)
 			}
-			require.Contains(t, text, "up to 97 messages lost (2 of 3 seeds)", format)
+			require.Contains(t, text, "97 messages were lost with --seed 3", format)
 		}
 	}
 	require.Contains(t, string(render(t, "markdown", f, Options{})), "### 🔶 s\n")

@@ -183,7 +183,11 @@ func (t *table) head() {
 
 // setting has the lines below the title: the brokers, the load, the faults, what the command has changed, and the seeds.
 func (t *table) setting() []string {
-	lines := []string{t.join(semicolon, t.versions(), unbroken("mqsim "+t.f.Version)), t.load(), t.schedule()}
+	program := unbroken("mqsim " + t.f.Version)
+	lines := []string{t.join(semicolon, t.load(), program), t.schedule()}
+	if !t.hasSetups() {
+		lines = []string{t.join(semicolon, t.versions(), program), t.load(), t.schedule()}
+	}
 	lines = append(lines, t.listChanges()...)
 	return slices.DeleteFunc(append(lines, t.seedText(), t.application()), func(line string) bool { return line == "" })
 }

@@ -52,7 +52,7 @@ func (t *table) fill(a *account, minor bool) {
 		e := entry{m.T, m.Kind, t.in(m.Text), t.in(m.Because), t.in(m.Reruns)}
 		switch {
 		case m.Kind == result.MomentScene:
-			a.scene = e.text
+			a.scene = t.join(semicolon, e.text, t.in(m.Details))
 		case m.Kind == result.MomentLost || m.Kind == result.MomentHarm:
 			a.harms = append(a.harms, e)
 		case m.Minor && !minor:

@@ -33,39 +33,35 @@ func TestABlockTellsTheWaitsInOrderOfTime(t *testing.T) {
 	}
 	catchingUp := slow(reads(30, 20, "catching up"))
 	catchingUp.Reasons[0].Blocker = "catching-up"
-	uneven := writes(0, 30, "stale route")
-	uneven.FirstResumed = result.Int(12)
 	open, ofOne := writes(10, 80, "no majority"), writes(0, 30, "stuck")
 	open.Open, ofOne.Clients, ofOne.ClientsOf = true, []string{"producer-0"}, 2
 
 	for want, incidents := range map[string][]result.Incident{
-		"writes partly stopped for 30 s 0–30 s no writes election 30–42 s no reads stale route": {
+		"writes were partly down for 30 s 0–30 s No writes: election. 30–42 s No reads: stale route.": {
 			reads(30, 12, "stale route"), writes(0, 30, "election"),
 		},
-		"reads partly stopped for 40 s 0–9 s no writes election 9–49 s no reads stale route": {
+		"writes were partly down for 9.0 s; reads were partly down for 40 s 0–9 s No writes: election. 9–49 s No reads: stale route.": {
 			reads(9, 40, "stale route"), writes(0, 9, "election"),
 		},
-		"writes partly stopped for 30 s 0–30 s no writes stale route; some resume at 12 s":               {uneven},
-		"writes partly stopped for 30 s 0–31 s no service election":                                      {writes(0, 30, "election"), reads(0, 31, "election")},
-		"writes partly stopped for 30 s 0–30 s no writes election; catching up takes until 50 s":         {writes(0, 30, "election"), catchingUp},
-		"writes partly stopped for 30 s 0–30 s no writes on 1 of 2 queues: election":                     {outage(result.WriteSide, 0, 30, "election", "a")},
-		"writes partly stopped for 30 s 0–30 s no writes for 1 of 2 producers: stuck":                    {ofOne},
-		"writes partly stopped for 80 s, and had not recovered at the end 10–90 s no writes no majority": {open},
-		"writes were degraded for 35 s 0–35 s slow writes packet loss":                                   {slow(writes(0, 35, "packet loss"))},
-		"writes partly stopped for 6.0 s; writes were degraded for 61 s 0–61 s slow writes no slave 61–67 s no writes busy": {
+		"writes were partly down for 30 s 0–31 s Election.":                                             {writes(0, 30, "election"), reads(0, 31, "election")},
+		"writes were partly down for 30 s 0–30 s No writes: election. 30–50 s Slow reads: catching up.": {writes(0, 30, "election"), catchingUp},
+		"writes were partly down for 30 s 0–30 s No writes (on 1 of 2 queues): election.":               {outage(result.WriteSide, 0, 30, "election", "a")},
+		"writes were partly down for 30 s 0–30 s No writes (for 1 of 2 producers): stuck.":              {ofOne},
+		"writes did not fully recover from 10 s No majority.":                                           {open},
+		"writes were degraded for 35 s 0–35 s Slow writes: packet loss.":                                {slow(writes(0, 35, "packet loss"))},
+		"writes were partly down for 6.0 s; writes were degraded for 61 s 0–61 s Slow writes: no slave. 61–67 s No writes: busy.": {
 			slow(writes(0, 61, "no slave")), writes(61, 6, "busy"),
 		},
-		"writes partly stopped for 9.0 s 0–7 s no writes restart; 2 more times, for 17 s in all": {
+		"writes were partly down for 9.0 s 0–7 s Restart; 2 more times, for 17 s in all.": {
 			writes(0, 7, "restart"), writes(20, 9, "restart"), writes(40, 8, "restart"),
 		},
-		"writes partly stopped for 10 s 0–10 s no writes a 10–20 s no writes b 20–30 s no writes c 30–40 s no writes d " +
-			"16 s more other waits, which --timeline lists": {
+		"writes were partly down for 10 s 0–10 s A. 10–20 s B. 20–30 s C. 30–40 s D. 2 more waits took 16 s in all; see --timeline.": {
 			writes(0, 10, "a"), writes(10, 10, "b"), writes(20, 10, "c"), writes(30, 10, "d"), writes(40, 8, "e"), writes(48, 8, "f"),
 		},
 	} {
 		r := draw{}.result(1)
 		r.Incidents = incidents
-		require.Contains(t, screenOf(t, r), "rocketmq: "+want+" Details")
+		require.Contains(t, screenOf(t, r), "rocketmq: no message was lost; "+want+" Details")
 	}
 }
 
@@ -74,29 +70,30 @@ func TestAWaitThatNothingGotThroughConcernsAllClients(t *testing.T) {
 	r.Incidents = []result.Incident{outage(result.WriteSide, 10, 20, "election", "a")}
 	busy := slices.Repeat([]int64{5}, 90)
 	r.Series = &result.Series{Step: second, Due: busy, Acked: slices.Clone(busy), Delivered: busy}
-	require.Contains(t, screenOf(t, r), "no writes on 1 of 2 queues: election")
+	r.Incidents = append(r.Incidents, outage(result.ReadSide, 40, 20, "rebalance", "a", "b"))
+	require.Contains(t, screenOf(t, r), "No writes (on 1 of 2 queues): election")
 
 	clear(r.Series.Acked[10:30])
-	require.Contains(t, screenOf(t, r), "no writes election", "the other queue only had no message waiting")
+	require.Contains(t, screenOf(t, r), "No writes: election", "the other queue only had no message waiting")
 
 	r.Series.Delivered, r.Metrics["deliveries_stopped"] = r.Series.Acked, result.Int(20)
-	require.Contains(t, screenOf(t, r), "no service election", "the table says that reads stopped too")
+	require.Contains(t, screenOf(t, r), "No service: election", "the table says that reads stopped too")
 }
 
-func TestAFaultIsNamedOnce(t *testing.T) {
+func TestAWaitDoesNotRepeatItsFault(t *testing.T) {
 	r := draw{}.result(1)
 	r.Incidents = []result.Incident{outage(result.WriteSide, 0, 10, "a", "a", "b"), outage(result.WriteSide, 10, 10, "b", "a", "b")}
 	for i := range r.Incidents {
 		r.Incidents[i].Reasons[0].Origin = result.Text{En: "a fault"}
 	}
-	require.Contains(t, screenOf(t, r), "0–10 s no writes a fault; a 10–20 s no writes b Details")
+	require.Contains(t, screenOf(t, r), "0–10 s A. 10–20 s B. Details")
 }
 
 func TestABlockTellsTheChosenSeed(t *testing.T) {
 	for want, own := range map[string]int64{
-		`writes stopped for 29 s.{1,30}0–29 s`:                                                    29,
-		`writes stopped for 9.0 s; up to 30 s with --seed 3.{1,30}0–9 s`:                          9,
-		`with --seed 3, writes stopped for 30 s.{1,30}30 s.{1,60}the master is down \(--seed 3\)`: 0,
+		`writes were down for 29 s.{1,30}0–29 s`:                                               29,
+		`writes were down for 9.0 s.{1,30}0–9 s.{1,40}--seed 3.{1,3}Writes were down for 30 s`: 9,
+		`there was no downtime.{1,30}--seed 3.{1,3}0–30 s, no writes: the master is down`:      0,
 	} {
 		f := &result.File{Results: []*result.Result{withSeeds(draw{writes: own}, draw{writes: 12}, draw{writes: 30})}}
 		for _, format := range []string{"table", "markdown"} {
@@ -108,7 +105,7 @@ func TestABlockTellsTheChosenSeed(t *testing.T) {
 func TestTheHeadingHasTheStopBesideALongerDowntime(t *testing.T) {
 	r := draw{writes: 9}.result(1)
 	r.Incidents = []result.Incident{outage(result.WriteSide, 0, 30, "election", "a")}
-	require.Contains(t, screenOf(t, r), "rocketmq: writes stopped for 9.0 s, and partly for 30 s 0–30 s")
+	require.Contains(t, screenOf(t, r), "rocketmq: no message was lost; writes were down for 9.0 s, and partly for 30 s 0–30 s")
 }
 
 func TestAnOutageThatDoesNotEndOnAnotherSeedGetsOneLine(t *testing.T) {
@@ -118,9 +115,9 @@ func TestAnOutageThatDoesNotEndOnAnotherSeedGetsOneLine(t *testing.T) {
 	r.Spread.Runs[0].Incidents = []result.Incident{open}
 
 	text := screenOf(t, r)
-	require.Contains(t, text, "rocketmq: writes stopped for 20 s 0–20 s no writes the master is down "+
-		"10 s no writes the master is down (--seed 2); writes had not recovered at the end Details")
-	require.Equal(t, 1, strings.Count(text, "not recovered"), text)
+	require.Contains(t, text, "writes were down for 20 s 0–20 s The master is down. "+
+		"--seed 2 From 80 s, no writes: the master is down; writes did not recover. Details")
+	require.Equal(t, 1, strings.Count(text, "not recover"), text)
 }
 
 func TestTheStripOfWritesShowsAcknowledgements(t *testing.T) {
@@ -133,7 +130,7 @@ func TestTheStripOfWritesShowsAcknowledgements(t *testing.T) {
 func TestAWaitOfAnotherSeedGetsItsCause(t *testing.T) {
 	r := withSeeds(draw{writes: 20}, draw{})
 	r.Spread.Runs[0].Incidents = []result.Incident{outage(result.ReadSide, 40, 25, "rebalance", "a", "b")}
-	require.Contains(t, screenOf(t, r), "0–20 s no writes the master is down 25 s no reads rebalance (--seed 2) Details")
+	require.Contains(t, screenOf(t, r), "0–20 s The master is down. --seed 2 40–65 s, no reads: rebalance. Details")
 }
 
 func TestAFixIsStatedOnBothSides(t *testing.T) {
@@ -172,7 +169,11 @@ func TestAWaitOfBothSidesNamesTheClientsOfBoth(t *testing.T) {
 	for i, host := range []string{"producer-0", "consumer-0"} {
 		r.Incidents[i].Reasons[0].Host, r.Incidents[i].Reasons[0].Text = host, result.Text{En: host + " is stuck"}
 	}
-	require.Contains(t, screenOf(t, r), "no service producer-0 is stuck (likewise for consumer-0) Details")
+	require.Contains(t, screenOf(t, r), "0–30 s producer-0 is stuck (likewise for consumer-0). Details")
+
+	r.Incidents[1] = outage(result.WriteSide, 40, 30, "stuck", "a", "b")
+	r.Incidents[1].Reasons[0].Host, r.Incidents[1].Reasons[0].Text = "producer-1", result.Text{En: "producer-1 is stuck"}
+	require.Contains(t, screenOf(t, r), "0–30 s producer-0 is stuck. 40–70 s producer-1 is stuck. Details")
 }
 
 func TestEachSystemHasAStripForEachSide(t *testing.T) {

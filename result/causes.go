@@ -32,6 +32,8 @@ type Moment struct {
 	T    Number `json:"t"`
 	Host string `json:"host,omitempty"`
 	Text Text   `json:"text"`
+	// Details continues the Text of a scene with the workload and further settings.
+	Details Text `json:"details,omitzero"`
 	// Because is the cause of an incident or a harm.
 	Because Text `json:"because,omitzero"`
 	// Reruns says what else it depends on, as reruns have shown.

@@ -32,17 +32,19 @@ type WorstSeed struct {
 	Harms Metrics `json:"harms,omitempty"`
 }
 
-// Block tells what happened to a system: a heading, the waits in order of time, and then the harmed messages.
+// Block explains what happened to a system: a heading, its setup, the waits in order of time, the harmed messages, and other seeds.
 type Block struct {
-	Heading Text        `json:"heading"`
-	Lines   []BlockLine `json:"lines,omitempty"`
+	Heading Text `json:"heading"`
+	// Setup is the first entry of the timeline. It is absent if the result has no timeline.
+	Setup Text        `json:"setup,omitzero"`
+	Lines []BlockLine `json:"lines,omitempty"`
 }
 
-// BlockLine is a wait or a harm, and its cause.
+// BlockLine is a wait or a harm, and its cause. It is read as one sentence, "What: Cause." Any of its parts can be empty.
 type BlockLine struct {
-	// Figure is a period, a length or a number of messages.
+	// Figure is a period, or the flag of another seed.
 	Figure Text `json:"figure"`
-	// What is "no writes", "lost" or the like.
+	// What is "no writes", "7 messages were lost" or the like.
 	What  Text `json:"what"`
 	Cause Text `json:"cause"`
 }

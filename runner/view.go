@@ -23,7 +23,7 @@ func (x *execution) view() *runview.Run { return x.viewWithEventsUntil(x.ended) 
 // viewWithEventsUntil is a view whose events may reach into the time in which the cluster settles.
 func (x *execution) viewWithEventsUntil(until sim.Time) *runview.Run {
 	v := &runview.Run{
-		Model: x.sys.Model, Settings: x.sys.Set, Streams: x.sys.Streams, External: x.live != nil,
+		Model: x.sys.Model, Settings: x.sys.Set, Streams: x.sys.Streams, External: x.live != nil, Assigned: len(x.sys.Assignment) > 0,
 		Duration: x.load.Duration, Ended: x.ended - x.origin,
 		Start: x.start, Hosts: x.viewHosts(),
 	}

@@ -32,7 +32,9 @@ export function wordBlock({picture, objections = []}) {
 
   /** @type {{figure: any, what: any, cause: any}[]} */
   const lines = picture.block.lines || [];
-  return [local(picture.block.heading), ...lines.map(l => say('%s: %s', `${local(l.figure)} ${local(l.what)}`, local(l.cause))), ...others];
+  const join = (/** @type {string[]} */ parts) => parts.filter(Boolean).reduce((a, b) => say('%s: %s', a, b));
+  const told = lines.map(l => join([local(l.figure), sentenceOf(join([local(l.what), local(l.cause)]))]));
+  return [local(picture.block.heading), local(picture.block.setup), ...told, ...others].filter(Boolean);
 }
 
 /** Returns the block of each run, folded to its heading. */

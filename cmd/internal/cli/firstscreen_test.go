@@ -16,11 +16,14 @@ func TestTheFirstScreenTellsWhatHappened(t *testing.T) {
 	out := failoverRun.print(t, "run", "failover")
 	rest := strings.Join(strings.Fields(out), " ")
 	for _, phrase := range []string{
-		"with ZooKeeper", "Injected: kill primary at 10 s for 45 s", "throughput",
+		"Injected: kill primary at 10 s for 45 s", "throughput",
 		"kafka 0 0 20/s writes 16–19 s", "rocketmq 0", "writes 47–50 s", "reads 15–25 s", "rabbitmq-classic 0", "rabbitmq-mirrored 0", "writes 0.4–0.9 s",
-		"kafka: writes stopped for", "no service", "ZooKeeper session", "Fix zookeeper.session.timeout.ms=6000", "writes 19 s →", "reads 17 s →", "Cost",
-		"rocketmq: writes stopped for", "no writes", "no slave is promoted", "no reads", "Plan automatic failover", "writes 50 s →", "reads 25 s →", "Cost",
-		"rabbitmq-classic: writes stopped for", "no service", "no other node has the queue", "Plan quorum queues", "Cost", "migrating can stop service",
+		"kafka: no message was lost; writes were down for", "with ZooKeeper", "ZooKeeper session",
+		"Fix zookeeper.session.timeout.ms=6000", "writes 19 s →", "reads 17 s →", "Cost",
+		"rocketmq: no message was lost; writes were down for", "No writes", "no slave is promoted", "No reads",
+		"Plan automatic failover", "writes 50 s →", "reads 25 s →", "Cost",
+		"rabbitmq-classic: no message was lost; writes were down for", "no other node has the queue",
+		"Plan quorum queues", "Cost", "migrating can stop service",
 		"Lesson: Kafka elects a new leader", "--timeline", "See also: mqsim run production-crash",
 	} {
 		_, after, found := strings.Cut(rest, phrase)

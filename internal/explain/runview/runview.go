@@ -20,6 +20,8 @@ type Run struct {
 	Streams  []models.Stream  // the workload
 	// External reports that the clients were real applications (mqsim serve), whose settings are unknown.
 	External bool
+	// Assigned reports that the system lists the replicas of its partitions, so that no replication factor applies.
+	Assigned bool
 
 	Duration sim.Time // when the load ends and all faults that are not permanent are lifted
 	Ended    sim.Time // when the drain ends

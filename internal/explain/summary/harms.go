@@ -1,274 +1,274 @@
 package summary
 
 import (
+	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/checker/ledger"
-	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file words the lines on harmed messages, and on waits that only another seed has.
+// This file words the lines on harmed messages: one for each recorded reason, with its own count and period.
 
-// tellHarm adds the lines of a finding, unless the waits account for it.
+// maxReasons is how many lines one kind of harm gets.
+const maxReasons = 3
+
+// share is the messages of one line. They have one kind of harm, and their reasons have the same sentence.
+type share struct {
+	result.Reason
+	// harm is the first of the harms that they belong to.
+	harm    *result.Harm
+	periods impact.Periods
+	// group is the subscriber that missed them, if the reader needs its name.
+	group   string
+	topics  []string
+	storage result.Storage
+	// hasUnknownTopic says that topics is incomplete.
+	hasUnknownTopic bool
+}
+
+// listReasons divides a harm by its reasons. A first reason without a count is that of all messages that the others leave.
+func listReasons(h *result.Harm) []result.Reason {
+	var rest result.Reason
+	if len(h.Reasons) > 0 && h.Reasons[0].Count == 0 {
+		rest = h.Reasons[0]
+	}
+	rest.From, rest.To = h.First, h.Last
+	rest.Count = h.Count
+
+	list := sliceutil.Filter(h.Reasons, func(why result.Reason) bool { return why.Count > 0 })
+	for _, why := range list {
+		rest.Count -= why.Count
+	}
+	if rest.Count > 0 {
+		list = append(list, rest)
+	}
+	return list
+}
+
+// listShares divides the messages with a kind of harm by their reasons, the largest share first. The groups of a skip are apart, and
+// so are groups that missed the same messages, because their sum would count these twice.
+func listShares(r *result.Result, kind result.HarmKind) (shares []*share) {
+	harms := sliceutil.Filter(r.Harms, func(h result.Harm) bool { return impact.KindOf(&h) == kind })
+	if len(harms) == 0 { // a baseline has only their number
+		return []*share{{Reason: result.Reason{Count: impact.Count(r, kind)}, harm: &result.Harm{}}}
+	}
+	byGroup := kind == result.HarmSkipped || slices.ContainsFunc(harms, func(h result.Harm) bool { return h.Shared > 0 })
+
+	for i := range harms {
+		h := &harms[i]
+		var group string
+		if byGroup {
+			group = h.Subscriber
+		}
+		for _, why := range listReasons(h) {
+			at := slices.IndexFunc(shares, func(s *share) bool { return s.group == group && s.wordCause() == wordCause(&why, result.Text{}) })
+			if at < 0 {
+				at = len(shares)
+				shares = append(shares, &share{Reason: why, harm: h, group: group})
+			} else {
+				shares[at].Count += why.Count
+			}
+			shares[at].note(r, h, &why)
+		}
+	}
+	slices.SortStableFunc(shares, func(a, b *share) int { return cmp.Compare(b.Count, a.Count) })
+	return shares
+}
+
+// note records when and where the messages of one reason were. A harm has topics and storage only for all of its reasons together.
+func (s *share) note(r *result.Result, h *result.Harm, why *result.Reason) {
+	isWhole := why.Count == h.Count
+	topics := listTopics(r, h.Partitions)
+	s.topics = sliceutil.AppendNew(s.topics, topics...)
+	s.hasUnknownTopic = s.hasUnknownTopic || len(topics) == 0 || (len(topics) > 1 && !isWhole)
+
+	count := func(stored int64) int64 {
+		if isWhole || stored == h.Count {
+			return min(stored, why.Count)
+		}
+		return 0
+	}
+	s.storage.Readable += count(h.Storage.Readable)
+	s.storage.Stranded += count(h.Storage.Stranded)
+	s.storage.Gone += count(h.Storage.Gone)
+
+	// A wrong message that only the final read has found has no consumer, and no time of its own.
+	isWrong := h.Kind == result.HarmCorrupted || h.Kind == result.HarmPhantom
+	if !isWrong || len(h.Clients) > 0 {
+		s.periods = append(s.periods, [2]result.Number{why.From, why.To}).Join(briefBreak)
+	}
+}
+
+// tellHarm adds the lines of a finding, unless the waits account for it. Its largest shares stand in order of time.
 func (c *composer) tellHarm(f finding) {
-	shares := divideByCause(f.Run, f.Harm)
-	if c.isPartOfWaits(f, shares[0]) {
+	shares := listShares(f.Run, f.Harm)
+	if c.isPartOfWaits(f, shares) {
 		return
 	}
 
-	label, note := HarmLabels[f.Harm], result.Text{}
-	if len(shares) == 1 { // the figure is that of all lines together
-		note = c.nameWorstSeed(f, shares[0])
-	}
-	if f.Harm == result.HarmFailed {
-		label = labelFailed(f.Run)
-	}
-	if f.Run != c.Chosen || len(c.incidents) == 0 { // otherwise the heading has the seed and the sends
-		note = i18n.Chain(semicolon, c.nameSeed(f.Run), note)
-		if label == HarmLabels[result.HarmFailed] {
-			note = i18n.Chain(semicolon, countFailed(f.Run), note)
-		}
-	}
-
-	for _, s := range shares {
-		var which result.Text
-		if topics := s.listTopics(); len(topics) > 0 {
-			which = i18n.Textf("in %s", ListNames(topics))
-		}
-		which = i18n.Chain(comma, which, s.wordGroups(f.Run))
-		if f.IsLoss() {
-			which = i18n.Chain(comma, which, s.wordTime(), s.wordStorage())
-		}
-
-		cause := i18n.Chain(semicolon, i18n.Chain(colon, which, c.wordMainCause(f.Run, s, note)), c.wordIdleByLoss(f))
-		c.addLine(i18n.Raw(i18n.Number(s.size.Whole())), label, cause)
+	told := shares[:min(len(shares), maxReasons)]
+	slices.SortStableFunc(told, func(a, b *share) int { return a.findPeriod()[0].Cmp(b.findPeriod()[0]) })
+	for _, s := range told {
+		line := c.addLine(f.Run, s.word(f.Run, f.Harm))
 		if f.Rank == impact.RankLoss {
-			c.Losses = append(c.Losses, c.Lines[len(c.Lines)-1])
+			c.Losses = append(c.Losses, line)
 		}
+	}
+
+	if rest := shares[len(told):]; len(rest) > 0 {
+		c.addLine(f.Run, result.BlockLine{What: wordRest(f, rest)})
 	}
 }
 
-// wordGroups names the groups that have to be rewound. A subscriber of RabbitMQ is a queue, which needs no name if it is the only one.
-func (s share) wordGroups(r *result.Result) (text result.Text) {
+// wordRest sums up the shares that get no line.
+func wordRest(f finding, rest []*share) result.Text {
+	var n int64
+	for _, s := range rest {
+		n += s.Count
+	}
+
+	harm := wordHarm(f.Run, f.Harm, n)
+	if slices.ContainsFunc(rest, func(s *share) bool { return !s.wordGroup(f.Run).IsZero() }) {
+		return i18n.Textf("for other groups or reasons, %s (counted for each group); see --timeline", harm)
+	}
+	return i18n.Pluralf(len(rest), "for %d other reason, %s; see --timeline", "for %d other reasons, %s; see --timeline", len(rest), harm)
+}
+
+func (s *share) findPeriod() (whole [2]result.Number) {
+	if len(s.periods) > 0 {
+		whole = [2]result.Number{s.periods[0][0], s.periods[len(s.periods)-1][1]}
+	}
+	return whole
+}
+
+func (s *share) wordCause() result.Text { return wordCause(&s.Reason, result.Text{}) }
+
+// word returns the line of a share. The period of a loss is that of the acknowledgements, by which an application finds the messages.
+func (s *share) word(r *result.Result, kind result.HarmKind) (line result.BlockLine) {
+	var topics, times result.Text
+	if len(s.topics) > 0 && !s.hasUnknownTopic {
+		topics = i18n.Textf("in %s", ListNames(s.topics))
+	}
+
+	if len(s.periods) > 0 {
+		line.Figure = wordPeriod(s.findPeriod())
+	}
+	if n := len(s.periods); n > maxNames {
+		times = i18n.Textf("in %d periods", n)
+	} else if n > 1 {
+		var list []result.Text
+		for _, p := range s.periods {
+			list = append(list, wordPeriod(p))
+		}
+		times = i18n.Textf("at %s", i18n.List(list))
+	} else if n == 1 && (slices.Contains(impact.Undelivered, kind) || kind == result.HarmDiscarded) {
+		times = i18n.T("written then")
+	}
+
+	line.What = i18n.Chain(brackets, wordHarm(r, kind, s.Count), i18n.Chain(comma, times, topics, s.wordGroup(r), s.wordStorage()))
+	line.Cause = s.wordCause()
+	return line
+}
+
+// wordGroup names the group that has to be rewound. A subscriber of RabbitMQ is a queue, which needs no name if it is the only one.
+func (s *share) wordGroup(r *result.Result) (text result.Text) {
 	switch {
-	case len(s.groups) == 0 || (r.Model == "rabbitmq" && r.Ledger != nil && len(r.Ledger.Reads) == 1):
+	case s.group == "" || (r.Model == "rabbitmq" && r.Ledger != nil && len(r.Ledger.Reads) == 1):
 		return text
 	case r.Model == "rabbitmq":
-		text = i18n.Textf("for the consumers of %s", ListNames(s.groups))
-	default:
-		text = i18n.Pluralf(int64(len(s.groups)), "for group %s", "for groups %s", ListNames(s.groups))
+		return i18n.Textf("for the consumers of %s", s.group)
 	}
-
-	if len(s.covered) > 0 {
-		return i18n.Textf("%s (also affected: %s)", text, ListNames(s.covered))
-	}
-	return text
+	return i18n.Textf("for group %s", s.group)
 }
 
-// wordTime says when the messages were acknowledged, which is how an application finds them in its own records.
-func (s share) wordTime() (text result.Text) {
-	if len(s.parts) == 0 { // a baseline has only their number
-		return text
-	}
-
-	// A wrong message that only the final read has found has no consumer, and no time of its own.
-	isWrong := s.parts[0].harm.Kind == result.HarmCorrupted || s.parts[0].harm.Kind == result.HarmPhantom
-	timed := share{parts: sliceutil.Filter(s.parts, func(p part) bool { return !isWrong || len(p.harm.Clients) > 0 })}
-	if len(timed.parts) == 0 {
-		return i18n.T("found by the final read")
-	}
-
-	periods := timed.listPeriods()
-	whole := [2]result.Number{periods[0][0], periods[len(periods)-1][1]}
-	if len(periods) > maxNames {
-		periods = impact.Periods{whole}
-	}
-	var words []string
-	for _, p := range periods {
-		words = append(words, strings.Join(slices.Compact([]string{p[0].Fixed(1), p[1].Fixed(1)}), "–")+" s")
-	}
-
-	switch {
-	case isWrong:
-		return i18n.Textf("delivered at %s", i18n.Names(words))
-	case whole[0] < 0: // the backlog was written before the load
-		return i18n.Textf("acknowledged up to %s s", max(whole[1], 0).Fixed(1))
-	case !slices.ContainsFunc(timed.parts, func(p part) bool { return !p.harm.Unconfirmed() }):
-		return i18n.Textf("sent at %s", i18n.Names(words))
-	}
-	return i18n.Textf("acknowledged at %s", i18n.Names(words))
-}
-
-// wordStorage says whether the messages can still be recovered from the cluster.
-func (s share) wordStorage() (text result.Text) {
-	add := func(state i18n.Msg, count func(result.Storage) int64) {
-		if n := s.countStored(count); n == s.size.Whole() {
+// wordStorage says whether the messages can still be recovered from the cluster, as far as the run knows that.
+func (s *share) wordStorage() (text result.Text) {
+	add := func(state i18n.Msg, n int64) {
+		if n == s.Count {
 			text = state.Text()
 		} else if n > 0 {
 			text = i18n.Chain(comma, text, i18n.Textf("%s of them %s", i18n.Number(n), state.Text()))
 		}
 	}
-	add("still stored", func(s result.Storage) int64 { return s.Readable })
-	add("still on a disk but not readable", func(s result.Storage) int64 { return s.Stranded })
-	add("no longer stored", func(s result.Storage) int64 { return s.Gone })
-
-	unreadable := []result.HarmKind{result.HarmLost, result.HarmDiscarded}
-	if text.IsZero() && len(s.parts) > 0 && slices.Contains(unreadable, s.parts[0].harm.Kind) { // the disks were not searched
-		return i18n.T("no longer readable")
-	}
+	add("still stored", s.storage.Readable)
+	add("still on a disk but not readable", s.storage.Stranded)
+	add("no longer stored", s.storage.Gone)
 	return text
 }
 
-// tellOtherWaits adds a line for each wait of another seed that has a new cause, or is an outage that the chosen seed lacks.
-func (c *composer) tellOtherWaits(list []finding) {
-	for len(list) > 0 {
-		r := list[0].Run
-		var waits []*wait
-		for _, f := range sliceutil.Filter(list, func(f finding) bool { return f.Run == r }) {
-			pieces := listPieces(f.incident)
-			if len(pieces) == 0 {
-				pieces = []piece{{result.Reason{From: f.incident.From, To: f.incident.To, Text: noRecordedCause.Text()}, f.incident, f.incident.Partitions}}
-			}
-
-			w := slices.MaxFunc(group(pieces), func(a, b *wait) int { return a.measure().Cmp(b.measure()) })
-			main, _ := w.findMain()
-			isNewOutage := f.Open || (!isSlow(f.incident) && !c.chooseFigure(c.Chosen, f.Side).isDown)
-			if isNewOutage || (!c.hasTold(&main.Reason) && main.Blocker != string(blocker.CatchingUp)) {
-				waits = append(waits, w)
-			}
-		}
-
-		for _, w := range joinSides(waits) {
-			c.tellOtherWait(r, w)
-		}
-		list = sliceutil.Filter(list, func(f finding) bool { return f.Run != r })
+// isPartOfWaits reports whether most messages failed, got a weak acknowledgement or stayed unread during the waits, or for their reasons.
+func (c *composer) isPartOfWaits(f finding, shares []*share) bool {
+	if f.Harm != result.HarmFailed && f.Harm != result.HarmWeak && f.Harm != result.HarmWaiting {
+		return false
 	}
-}
 
-func (c *composer) tellOtherWait(r *result.Result, w *wait) {
-	main, _ := w.findMain()
-	other := &composer{System: System{Chosen: r}}
-	cause := i18n.Chain(colon, other.wordWhom(w), c.wordCause(r, portion{Reason: main.Reason}, wordSeed(r)))
-
-	for _, side := range sides {
-		if slices.ContainsFunc(w.pieces, func(p piece) bool { return p.incident == impact.FindOpen(r, side) }) {
-			cause = i18n.Chain(semicolon, cause, i18n.Textf(unrecovered, sideNames[side].Text()))
-		}
-	}
-	c.addLine(wordLength(main.incident.Length()), other.chooseLabel(w), cause)
-	if !isSlow(main.incident) || len(c.waits) == 0 {
-		c.LongestWaits = append(c.LongestWaits, c.Lines[len(c.Lines)-1])
-	}
-}
-
-func (c *composer) hasTold(why *result.Reason) bool {
-	return slices.ContainsFunc(c.waits, func(w *wait) bool {
-		return slices.ContainsFunc(w.pieces, func(p piece) bool { return ruleOf(&p.Reason) == ruleOf(why) || sharesCause(&p.Reason, why) })
-	})
-}
-
-// isPartOfWaits reports whether messages failed, got a weak acknowledgement or stayed unread during the told waits, or for their cause.
-func (c *composer) isPartOfWaits(f finding, s share) bool {
-	var counted int64
+	var during, alike int64
 	for _, in := range c.incidents {
-		isTold := func(w *wait) bool {
-			return slices.ContainsFunc(w.pieces, func(p piece) bool { return p.incident == in })
-		}
 		switch {
-		case !slices.ContainsFunc(c.waits, isTold):
+		case f.Run != c.Chosen:
 		case f.Harm == result.HarmFailed && (!isSlow(in) || in.Failed > in.Messages/2):
-			counted += in.Failed
+			during += in.Failed
 		case f.Harm == result.HarmWeak:
-			counted += in.Weak
+			during += in.Weak
 		case f.Harm == result.HarmWaiting && in.Side == result.ReadSide && in.Open:
-			counted += in.Messages
+			during += in.Messages
 		}
 	}
-
-	ofSends := f.Harm == result.HarmFailed || f.Harm == result.HarmWeak
-	main := s.findMain()
-	if (ofSends || counted > 0) && main.size > 0 && slices.ContainsFunc(c.waits, func(w *wait) bool {
-		return slices.ContainsFunc(w.pieces, func(p piece) bool { return sharesCause(&p.Reason, &main.Reason) })
-	}) {
-		return true
+	for _, s := range shares {
+		if c.hasTold(&s.Reason) {
+			alike += s.Count
+		}
 	}
-	return f.Run == c.Chosen && result.Int(counted) >= mostOf(f.Measure(f.Run))
+	return result.Int(max(during, alike)) >= mostOf(f.Measure(f.Run))
 }
 
-// nameWorstSeed points to the seed behind the table's figure, if that has clearly more of a harm.
-func (c *composer) nameWorstSeed(f finding, s share) (text result.Text) {
-	worst := f.FindWorst(c.Runs)
-	if !impact.Exceeds(f.Measure(worst), f.Measure(f.Run)) {
-		return text
+// tellSideEffects tells what follows from the harms, and has no reason of its own.
+func (c *composer) tellSideEffects() {
+	r := c.Chosen
+
+	// Consumers get nothing only during downtime, or while messages are lost or skipped. No incident has the latter, since nothing waited.
+	down := ledger.TimeIn(r.Incidents, func(in *result.Incident) bool { return in.Kind == result.Down })
+	idle := max(r.Metrics["read_idle"], r.Metrics["deliveries_stopped"])
+	if impact.Count(r, result.HarmLost)+impact.Count(r, result.HarmSkipped) > 0 && idle >= 2*down+briefBreak {
+		length := wordLength(max(r.Metrics["read_idle"], idle-down))
+		c.addLine(r, result.BlockLine{What: i18n.Textf("without these messages, a partition or queue delivered nothing for %s", length)})
 	}
 
-	text = i18n.Textf("%s with %s", i18n.Number(f.Measure(worst).Whole()), wordSeed(worst))
-	if f.IsLoss() && !s.mayExplain(divideByCause(c.findExplained(worst), f.Harm)) {
-		return i18n.Textf("%s, where the cause differs", text)
+	var delivered int64
+	for _, flow := range r.Flow {
+		if flow.Told == "unknown" && flow.Received != "never" {
+			delivered += flow.Count
+		}
+	}
+	if delivered > 0 && !r.CountsAttempts && impact.FigureOf(result.HarmFailed).IsNotable(r) {
+		what := i18n.Pluralf(delivered, "%s failed send was delivered anyway, so a retry would duplicate it",
+			"%s failed sends were delivered anyway, so a retry would duplicate them", i18n.Number(delivered))
+		c.addLine(r, result.BlockLine{What: what})
+	}
+}
+
+// DescribeHarm counts the messages with a harm on the worst seed: "up to 97 messages lost (2 of 3 seeds)".
+func DescribeHarm(f impact.Figure, runs []*result.Result) result.Text {
+	worst := f.FindWorst(runs)
+	text := impact.DescribeIn(worst, f.Harm, f.Measure(worst).Whole())
+
+	harmed := slices.DeleteFunc(slices.Clone(runs), func(r *result.Result) bool { return f.Measure(r) == 0 })
+	switch {
+	case slices.Contains(worst.LowerBounds, f.Metric):
+		return text
+	case len(harmed) < len(runs):
+		return i18n.Textf("up to %s (%d of %d seeds)", text, len(harmed), len(runs))
+	case slices.ContainsFunc(runs, func(r *result.Result) bool { return f.Measure(r) < f.Measure(worst) }):
+		return i18n.Textf("up to %[1]s", text)
 	}
 	return text
 }
 
-// wordMainCause words the reason of more than half of some messages. A loss that it leaves largely unexplained gets a second one.
-// Without a main reason, a single setting may still have allowed all of them.
-func (c *composer) wordMainCause(r *result.Result, s share, note result.Text) result.Text {
-	main := s.findMain()
-	if main.size == 0 {
-		return i18n.Chain(brackets, noRecordedCause.Text(), note)
-	}
-
-	var some result.Text
-	if main.size < mostOf(s.size) {
-		some = i18n.Textf("%s of the messages", i18n.Number(main.size.Whole()))
-		next := share{parts: sliceutil.Filter(s.parts, func(p part) bool { return keyOfHarm(p.portion) != keyOfHarm(main) })}.findMain()
-		if impact.IsLoss(s.parts[0].harm) && next.size > 0 && main.size+next.size > s.size/2 {
-			return c.wordBothCauses(r, main, next, note)
-		}
-	}
-
-	isAllowed := !slices.ContainsFunc(s.parts, func(p part) bool {
-		return p.Blocker != string(blocker.NotGuaranteed) || p.Setting == "" || p.Incidental || p.Setting != main.Setting || p.Value != main.Value
-	})
-	switch {
-	case main.size > s.size/2:
-		return c.wordCause(r, main, some, note)
-	case !isAllowed:
-		return i18n.Textf("mqsim cannot name one main cause; for example, %s", c.wordCause(r, main, some, note))
-	}
-	main.Incidental = true // the sentence begins with the setting
-	return i18n.Textf("%s allows this in several ways; for example, %s", NameSetting(main.Setting)+"="+main.Value, c.wordCause(r, main, note))
-}
-
-// wordBothCauses words two reasons in order of time, each with its number of messages.
-func (c *composer) wordBothCauses(r *result.Result, a, b portion, note result.Text) result.Text {
-	if b.From < a.From {
-		a, b = b, a
-	}
-	a.Incidental = a.Incidental || (a.Setting == b.Setting && a.Value == b.Value && !b.Incidental) // it is named once
-
-	word := func(p portion, notes ...result.Text) result.Text {
-		return i18n.Textf("for %s of them, %s", i18n.Number(p.size.Whole()), c.wordCause(r, p, notes...))
-	}
-	return i18n.Chain(semicolon, word(a), word(b, note))
-}
-
-// wordIdleByLoss tells the stop of deliveries that a loss accounts for. No incident has it, since nothing waited. Consumers get
-// nothing only during downtime, or while messages are lost or skipped, so it is what clearly remains beside all downtime.
-func (c *composer) wordIdleByLoss(f finding) (text result.Text) {
-	down := ledger.TimeIn(f.Run.Incidents, func(in *result.Incident) bool { return in.Kind == result.Down })
-	idle := max(f.Run.Metrics["read_idle"], f.Run.Metrics["deliveries_stopped"])
-	if (f.Harm != result.HarmLost && f.Harm != result.HarmSkipped) || len(c.Losses) > 0 || idle < 2*down+briefBreak {
-		return text
-	}
-	return i18n.Textf("a partition or queue therefore delivered nothing for %s", wordLength(max(f.Run.Metrics["read_idle"], idle-down)))
-}
-
-// DescribeLoss returns the largest loss of a system with its worst seed, and its cause. Both are zero if no seed has a loss.
+// DescribeLoss returns the largest loss of a system with its worst seed, and its most frequent cause. Both are zero if no seed has a loss.
 // isNew says that the chosen seed does not have it.
 func DescribeLoss(sys System) (loss, cause result.Text, isNew bool) {
 	list := sys.listFindings()
@@ -277,6 +277,11 @@ func DescribeLoss(sys System) (loss, cause result.Text, isNew bool) {
 	}
 
 	f := list[0]
+	shares := listShares(f.Run, f.Harm)
+	var some result.Text
+	if len(shares) > 1 {
+		some = i18n.Textf("%s of the messages", i18n.Number(shares[0].Count))
+	}
 	loss = i18n.Textf("%s, most with %s", DescribeHarm(f.Figure, sys.Runs), wordSeed(f.FindWorst(sys.Runs)))
-	return loss, new(composer).wordMainCause(f.Run, divideByCause(f.Run, f.Harm)[0], result.Text{}), f.Measure(sys.Chosen) == 0
+	return loss, wordCause(&shares[0].Reason, some), f.Measure(sys.Chosen) == 0
 }

@@ -2,258 +2,194 @@ package summary
 
 import (
 	"cmp"
-	"maps"
 	"slices"
-	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/impact"
-	"github.com/mqsim/mqsim/internal/checker/ledger"
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file words the heading of a block: the loss, the table's figures for the chosen seed, and what became of the sends.
+// This file words the heading: whether messages were lost, and then the downtime of the table. A worse seed gets the same words.
 
-func (c *composer) wordHeading(harms []finding) (heading result.Text) {
-	for _, f := range harms {
-		if f.Rank == impact.RankLoss || f.Harm == result.HarmWaiting || (f.Harm == result.HarmDiscarded && heading.IsZero()) {
-			heading = i18n.Chain(semicolon, heading, DescribeHarm(f.Figure, c.Runs))
-		}
-	}
-	if len(c.incidents) > 0 {
-		own := i18n.Chain(semicolon, c.wordSides(c.Chosen, c.incidents), c.wordTakeover(), c.countSends())
-		heading = i18n.Chain(semicolon, heading, i18n.Chain(withSeed, c.nameSeed(c.Chosen), own))
-	}
-
-	switch {
-	case !heading.IsZero() || len(harms) == 0:
-		return heading
-	case harms[0].incident != nil:
-		return i18n.Textf(withSeed, wordSeed(harms[0].Run), c.wordSides(harms[0].Run, []*result.Incident{harms[0].incident}))
-	case harms[0].Harm == result.HarmFailed && harms[0].Run == c.Chosen:
-		return countFailed(c.Chosen)
-	}
-	return DescribeHarm(harms[0].Figure, c.Runs)
+// undelivered are the harms that a heading counts.
+var undelivered = []result.HarmKind{
+	result.HarmLost, impact.Expired, result.HarmSkipped, result.HarmCorrupted, result.HarmPhantom, result.HarmDiscarded, result.HarmWaiting,
 }
 
-// DescribeHarm counts the messages with a harm on the worst seed: "up to 97 messages lost (2 of 3 seeds)".
-func DescribeHarm(f impact.Figure, runs []*result.Result) result.Text {
-	worst := f.FindWorst(runs)
-	text := impact.DescribeIn(worst, f.Harm, f.Measure(worst).Whole())
+const unrecovered i18n.Msg = "%s did not recover"
 
-	harmed := slices.DeleteFunc(slices.Clone(runs), func(r *result.Result) bool { return f.Measure(r) == 0 })
-	switch {
-	case slices.Contains(worst.LowerBounds, f.Metric):
-		return text
-	case len(harmed) < len(runs):
-		return i18n.Textf("up to %s (%d of %d seeds)", text, len(harmed), len(runs))
-	case slices.ContainsFunc(runs, func(r *result.Result) bool { return f.Measure(r) < f.Measure(worst) }):
-		return i18n.Textf("up to %[1]s", text)
+// wordHeading counts the losses of the chosen run. A kind that only other seeds have is counted for the worst of them.
+func (c *composer) wordHeading() result.Text {
+	var elsewhere result.Text
+	for _, kind := range undelivered {
+		worst := impact.FigureOf(kind).FindWorst(c.Runs)
+		if n := impact.Count(worst, kind); n > 0 && impact.Count(c.Chosen, kind) == 0 {
+			elsewhere = i18n.Chain(comma, elsewhere, i18n.Textf("%s with %s", wordHarm(worst, kind, n), wordSeed(worst)))
+		}
+	}
+
+	losses := cmp.Or(i18n.Chain(semicolon, wordLosses(c.Chosen), elsewhere), c.wordNoLoss())
+	heading := i18n.Chain(semicolon, losses, c.wordDowntime(c.Chosen))
+	if n := impact.Count(c.Chosen, result.HarmWeak); n > 0 {
+		heading = i18n.Chain(semicolon, heading, wordHarm(c.Chosen, result.HarmWeak, n))
+	}
+	if c.NameSeeds {
+		return i18n.Textf(brackets, heading, wordSeed(c.Chosen))
+	}
+	return heading
+}
+
+func wordLosses(r *result.Result) (text result.Text) {
+	for _, kind := range undelivered {
+		if n := impact.Count(r, kind); n > 0 {
+			text = i18n.Chain(comma, text, wordHarm(r, kind, n))
+		}
 	}
 	return text
 }
 
-// measure is a line of the table's cell for a side. format takes the side and a length.
-type measure struct {
-	format i18n.Msg
-	of     func(result.Service) result.Extent
-	isDown bool
-}
+// harmlessReleases are the reasons for which an undelivered message is still there, or was never meant to arrive.
+var harmlessReleases = []string{"filtered", "compacted", "dead-lettered", "aborted"}
 
-// measures are in the order of the cell, the most severe first.
-var measures = []measure{
-	{"%s stopped for %s", func(s result.Service) result.Extent { return s.Stopped }, true},
-	{"%s partly stopped for %s", func(s result.Service) result.Extent { return s.Down }, true},
-	{"%s were degraded for %s", func(s result.Service) result.Extent { return s.Slow }, false},
-	{"%s lagged for %s", func(s result.Service) result.Extent { return s.Behind }, false},
-}
-
-// cellFigure is the figure that stands for a side in a heading.
-type cellFigure struct {
-	result.Extent
-	measure
-	side    result.Side
-	stopped result.Number // how long the whole side stopped
-}
-
-// chooseFigure returns the longest downtime of a side, or else its slow service. The length is 0 if it had neither.
-func (c *composer) chooseFigure(r *result.Result, side result.Side) (f cellFigure) {
-	s := c.measureSide(r, side)
-	for _, m := range measures {
-		isLonger := impact.Exceeds(m.of(s).Length, f.Length) && (m.of(s).Length >= second || m.of(s).Open)
-		if isLonger && (m.isDown || !f.isDown) {
-			f = cellFigure{m.of(s), m, side, s.Stopped.Length}
-		}
+// wordNoLoss is for a system whose seeds have none of the counted harms. Messages can be missing all the same.
+func (c *composer) wordNoLoss() result.Text {
+	r := c.Chosen
+	_, isMeasured := r.Metrics["lost"]
+	switch {
+	case len(r.Missed) > 0:
+		return i18n.T("a subscriber missed messages")
+	case !isMeasured || r.Verdict == result.Invalid || c.HasInvalidRuns || len(r.InvalidSeeds()) > 0 || slices.Contains(r.LowerBounds, "lost"):
+		return i18n.T("a loss cannot be ruled out")
+	case hasReleased(r):
+		return i18n.T("some messages were not delivered, as configured")
+	case c.alone:
+		return i18n.T("no message was lost in this run")
 	}
-	return f
+	return i18n.T("no message was lost")
 }
 
+// hasReleased reports whether the ledger no longer expects some messages that are gone, such as purged ones.
+func hasReleased(r *result.Result) bool {
+	if r.Ledger == nil {
+		return false
+	}
+	return slices.ContainsFunc(append([]result.ReadOutcomes{{Released: r.Ledger.Released}}, r.Ledger.Reads...), func(reads result.ReadOutcomes) bool {
+		for reason, n := range reads.Released { //mqsim:unordered any one suffices
+			if n > 0 && !slices.Contains(harmlessReleases, reason) {
+				return true
+			}
+		}
+		return false
+	})
+}
+
+// measureSide returns the table's figures for one run.
 func (c *composer) measureSide(r *result.Result, side result.Side) result.Service {
 	return impact.MeasureWorst(c.Chosen, []*result.Result{r}, side)
 }
 
-// wordSides has the table's figure for the side of a run that suffered most, and says which had not recovered. Incidents that
-// are too small for the table have only their own length.
-func (c *composer) wordSides(r *result.Result, incidents []*result.Incident) result.Text {
-	worst, other := c.chooseFigure(r, result.WriteSide), c.chooseFigure(r, result.ReadSide)
-	if (other.isDown && !worst.isDown) || (other.isDown == worst.isDown && impact.Exceeds(other.Length, worst.Length)) {
-		worst, other = other, worst
+func measureDowntime(s result.Service) result.Number { return max(s.Stopped.Length, s.Down.Length) }
+
+// wordDowntime says how writes and reads fared. Reads also stop when nothing is written, so they need no words unless they fared worse.
+func (c *composer) wordDowntime(r *result.Result) result.Text {
+	writes, reads := c.measureSide(r, result.WriteSide), c.measureSide(r, result.ReadSide)
+	objections := impact.Objections(r)
+	writesOpen := len(impact.Filter(objections, impact.WritesUnrecovered)) > 0
+	readsOpen := len(impact.Filter(objections, impact.ReadsUnrecovered)) > 0 || (writesOpen && reads.Stopped.Open && reads.Stopped.Length > 0)
+	if writesOpen && readsOpen && writes.Stopped.Open && reads.Stopped.Open {
+		return i18n.Textf(unrecovered, i18n.T("writes and reads"))
 	}
 
-	if worst.Length == 0 {
-		return i18n.Textf("disrupted for %s", wordLength(impact.ListPeriods(incidents...).Total()))
+	down := max(measureDowntime(writes), measureDowntime(reads))
+	slow := i18n.Chain(comma, wordSlow(result.WriteSide, writes, down), wordSlow(result.ReadSide, reads, down))
+	if down < second && !writesOpen && !readsOpen && !slow.IsZero() {
+		return slow
 	}
-	return i18n.Chain(semicolon, c.wordWorst(worst, other), c.wordLag(r, worst))
+
+	text := wordOutage(result.WriteSide, writes, writesOpen)
+	isWorse := impact.Exceeds(measureDowntime(reads), measureDowntime(writes)) || impact.Exceeds(reads.Stopped.Length, writes.Stopped.Length)
+	if readsOpen || isWorse {
+		text = i18n.Chain(semicolon, text, wordOutage(result.ReadSide, reads, readsOpen))
+	}
+	return cmp.Or(i18n.Chain(semicolon, text, slow), wordNoDowntime(r))
 }
 
-// wordLag adds to downtime the slow service or lag that lasted over twice as long. A shorter one is only its aftermath.
-func (c *composer) wordLag(r *result.Result, down cellFigure) (text result.Text) {
-	longest := cellFigure{Extent: result.Extent{Length: 2 * down.Length}}
-	for _, side := range sides {
-		s := c.measureSide(r, side)
-		for _, m := range measures {
-			if !m.isDown && m.of(s).Length > longest.Length {
-				longest = cellFigure{Extent: m.of(s), measure: m, side: side}
-			}
-		}
+// wordNoDowntime is for a run without any. It is zero if the run cannot tell, and has the failed sends if these are all that happened.
+func wordNoDowntime(r *result.Result) (text result.Text) {
+	if n := impact.Count(r, result.HarmFailed); n > 0 {
+		return wordHarm(r, result.HarmFailed, n)
 	}
-
-	if longest.side == "" {
-		return text
-	}
-	text = i18n.Textf(longest.format, sideNames[longest.side].Text(), wordLength(longest.Length))
-	if longest.Open {
-		return i18n.Textf("%s, until the end", text)
+	if _, isMeasured := impact.MeasureService(r, result.WriteSide); isMeasured && !slices.Contains(r.LowerBounds, "write_downtime") {
+		return i18n.T("there was no downtime")
 	}
 	return text
 }
 
-// wordWorst words the figure of the side that suffered most, and says which side had not recovered.
-func (c *composer) wordWorst(worst, other cellFigure) result.Text {
-	switch text := c.wordFigure(worst); {
-	case other.Open && other.isDown && worst.Open:
-		return i18n.Chain(semicolon, text, i18n.Textf(unrecovered, i18n.T("writes and reads")))
-	case other.Open && other.isDown:
-		return i18n.Chain(semicolon, text, i18n.Textf(unrecovered, sideNames[other.side].Text()))
-	case worst.Open && worst.isDown:
-		return i18n.Textf("%s, and had not recovered at the end", text)
-	case worst.Open:
-		return i18n.Textf("%s, until the end", text)
-	default:
-		return text
-	}
-}
-
-const unrecovered i18n.Msg = "%s had not recovered at the end"
-
-// wordFigure is "writes stopped for 21 s; up to 38 s with --seed 8".
-func (c *composer) wordFigure(f cellFigure) result.Text {
-	side := sideNames[f.side].Text()
-	text := i18n.Textf(f.format, side, wordLength(f.Length))
-	if f.isDown && second <= f.stopped && f.stopped < f.Length {
-		text = i18n.Textf("%s stopped for %s, and partly for %s", side, wordLength(f.stopped), wordLength(f.Length))
-	}
-
-	measureRun := func(r *result.Result) result.Number { return f.of(c.measureSide(r, f.side)).Length }
-	worst := slices.MaxFunc(c.Runs, func(a, b *result.Result) int { return measureRun(a).Cmp(measureRun(b)) })
-	if !f.Open && impact.Exceeds(measureRun(worst), f.Length) { // the length of an open one only says when the run ended
-		return i18n.Textf("%s; up to %s with %s", text, wordLength(measureRun(worst)), wordSeed(worst))
+// wordOutage is "writes were down for 30 s". It is zero if the side had no downtime.
+func wordOutage(side result.Side, s result.Service, isOpen bool) (text result.Text) {
+	name := sideNames[side].Text()
+	isPartial := impact.Exceeds(s.Down.Length, s.Stopped.Length)
+	switch {
+	case isOpen && s.Stopped.Open && s.Stopped.Length > 0:
+		return i18n.Textf(unrecovered, name)
+	case isOpen && s.Stopped.Length >= second:
+		return i18n.Textf("%s were down for %s, and did not fully recover", name, wordExtent(s.Stopped))
+	case isOpen:
+		return i18n.Textf("%s did not fully recover", name)
+	case isPartial && s.Stopped.Length >= second:
+		return i18n.Textf("%s were down for %s, and partly for %s", name, wordExtent(s.Stopped), wordExtent(s.Down))
+	case isPartial:
+		return i18n.Textf("%s were partly down for %s", name, wordExtent(s.Down))
+	case s.Stopped.Length > 0:
+		return i18n.Textf("%s were down for %s", name, wordExtent(s.Stopped))
 	}
 	return text
 }
 
-// wordTakeover keeps clients that never recover from passing for a cluster that never fails over.
-func (c *composer) wordTakeover() (text result.Text) {
-	in := cmp.Or(impact.FindOpen(c.Chosen, result.WriteSide), impact.FindOpen(c.Chosen, result.ReadSide))
-	isClient := func(host string) bool { return slices.Contains(in.Clients, host) }
-	if in == nil || !slices.ContainsFunc(strings.Fields(ledger.MainReason(in).Hosts), isClient) {
-		return text
-	}
-
-	for _, m := range c.Chosen.Story {
-		if m.Kind == result.MomentTakesOver && in.From < m.T && m.T < in.To {
-			text = i18n.Textf("%s at %s s", m.Text, FormatSeconds(m.T))
-		}
+// wordSlow tells slow service or lag that lasted over twice as long as the downtime. A shorter one is only its aftermath.
+func wordSlow(side result.Side, s result.Service, down result.Number) (text result.Text) {
+	switch {
+	case s.Slow.Length > max(2*down, s.Behind.Length):
+		return i18n.Textf("%s were degraded for %s", sideNames[side].Text(), wordExtent(s.Slow))
+	case s.Behind.Length > 2*down:
+		return i18n.Textf("%s lagged for %s", sideNames[side].Text(), wordExtent(s.Behind))
 	}
 	return text
 }
 
-// listDisrupted returns the periods of the disruption. A break within the SLO does not end one.
-func (c *composer) listDisrupted() impact.Periods {
-	var slo result.Number
-	if c.Chosen.Ledger != nil {
-		slo = c.Chosen.Ledger.SLO
+func wordExtent(e result.Extent) result.Text {
+	if e.Open {
+		return i18n.Textf("at least %s", wordLength(e.Length))
 	}
-	return impact.ListPeriods(c.incidents...).Join(slo)
+	return wordLength(e.Length)
 }
 
-// countSends says what became of the sends, unless the result cannot count them.
-func (c *composer) countSends() (text result.Text) {
-	r := c.Chosen
-	if r.Ledger == nil || slices.ContainsFunc(c.incidents, func(in *result.Incident) bool { return in.Side == result.WriteSide && in.Uncounted }) {
-		return text
-	}
+// isClearlyWorse reports whether a figure is over one and a half times another. The table's ranges have the smaller differences.
+func isClearlyWorse(a, b result.Number) bool { return a > b+b/2 }
 
-	text = countFailed(r)
-	if weak := r.Ledger.Writes.Weak; weak > 0 {
-		return i18n.Chain(semicolon, text, i18n.Chain(brackets, impact.Describe(result.HarmWeak, weak), listWeakStatuses(r)))
-	}
-	return text
-}
-
-// sendOutcomes are those of sends without an acknowledgement. They need different handling: only an unknown one can have been stored.
-var sendOutcomes = []i18n.Msg{LabelRefused, LabelUnknown, LabelNeverSent}
-
-// divideFailed counts the failed sends of a run by outcome.
-func divideFailed(r *result.Result) map[i18n.Msg]int64 {
-	counts := map[i18n.Msg]int64{}
-	for _, h := range r.Harms {
-		switch {
-		case h.Kind == result.HarmUnknown:
-			counts[LabelUnknown] += h.Count
-		case h.Kind == result.HarmFailed && h.Status == result.Unsent:
-			counts[LabelNeverSent] += h.Count
-		case h.Kind == result.HarmFailed:
-			counts[LabelRefused] += h.Count
-		}
-	}
-	return counts
-}
-
-// countFailed is "sends: 12 refused, 130 unknown (130 delivered)". It is zero if none failed.
-func countFailed(r *result.Result) (text result.Text) {
-	switch all := impact.Count(r, result.HarmFailed); {
-	case all == 0:
-		return text
-	case r.CountsAttempts || len(r.Harms) == 0:
-		return impact.DescribeIn(r, result.HarmFailed, all)
-	}
-
-	var delivered int64
-	for _, flow := range r.Flow {
-		if flow.Told == "unknown" && flow.Received != "never" {
-			delivered += flow.Count
+// tellWorseSeeds adds a line for the seed with most of each loss, and for that with the longest downtime, if they are clearly worse.
+func (c *composer) tellWorseSeeds() {
+	worse := map[*result.Result]result.Text{}
+	for _, kind := range undelivered {
+		worst := impact.FigureOf(kind).FindWorst(c.Runs)
+		if own, most := impact.Count(c.Chosen, kind), impact.Count(worst, kind); own > 0 && isClearlyWorse(result.Int(most), result.Int(own)) {
+			worse[worst] = i18n.Chain(comma, worse[worst], wordHarm(worst, kind, most))
 		}
 	}
 
-	counts := divideFailed(r)
-	for _, outcome := range sliceutil.Filter(sendOutcomes, func(outcome i18n.Msg) bool { return counts[outcome] > 0 }) {
-		text = i18n.Chain(comma, text, i18n.Textf("%[1]s %[2]s", i18n.Number(counts[outcome]), outcome.Text()))
-		if outcome == LabelUnknown && delivered > 0 {
-			text = i18n.Textf("%s (%s delivered)", text, i18n.Number(delivered))
-		}
+	measure := func(r *result.Result) result.Number {
+		return max(measureDowntime(c.measureSide(r, result.WriteSide)), measureDowntime(c.measureSide(r, result.ReadSide)))
 	}
-	return i18n.Textf("sends: %s", text)
-}
+	longest := slices.MaxFunc(c.Runs, func(a, b *result.Result) int { return measure(a).Cmp(measure(b)) })
+	isLonger := measure(longest) >= impact.BriefStop && isClearlyWorse(measure(longest), measure(c.Chosen))
+	hasEnded := impact.FindOpen(c.Chosen, result.WriteSide) == nil && impact.FindOpen(c.Chosen, result.ReadSide) == nil
+	if isLonger && hasEnded && !slices.Contains(c.toldSeeds, longest.Seed) {
+		worse[longest] = i18n.Chain(semicolon, worse[longest], c.wordDowntime(longest))
+	}
 
-// listWeakStatuses names what producers were told in place of SEND_OK, the most frequent first.
-func listWeakStatuses(r *result.Result) result.Text {
-	counts := map[string]int64{}
-	for _, h := range r.Harms {
-		if h.Kind == result.HarmWeak && h.Status != "" {
-			counts[h.Status] += h.Count
+	for _, r := range c.Runs {
+		if what, ok := worse[r]; ok {
+			c.addLine(r, result.BlockLine{What: what})
 		}
 	}
-	return i18n.Names(slices.SortedFunc(maps.Keys(counts), func(a, b string) int { return cmp.Or(cmp.Compare(counts[b], counts[a]), cmp.Compare(a, b)) }))
 }

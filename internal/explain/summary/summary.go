@@ -1,5 +1,5 @@
-// Package summary composes the block of a system: what happened to it on all its seeds, and why. Reports, the page and
-// served sessions print the same blocks. It reads only results, so a stored one gives the same block.
+// Package summary composes the explanation of a system: its setup, what happened in one run and why, and what other seeds add.
+// Reports, the web UI and served sessions print the same one. It reads only results, so a stored one gives the same explanation.
 package summary
 
 import (
@@ -18,8 +18,12 @@ type System struct {
 	Runs   []*result.Result
 	// NameSeeds says that the report has no single seed, so that a block has to name even that of Chosen.
 	NameSeeds bool
+	// HasInvalidRuns says that Runs lacks some seeds, because they prove nothing.
+	HasInvalidRuns bool
 	// OtherSeedsOnly leaves out what a timeline of Chosen has told.
 	OtherSeedsOnly bool
+
+	alone bool // other seeds may exist, but Runs lacks them
 }
 
 // Summary is a block with the runs behind it.
@@ -39,44 +43,54 @@ type composer struct {
 	Summary
 	incidents []*result.Incident // those of Chosen that count
 	waits     []*wait
-	origins   []result.Text // the faults that a line has named
+	toldSeeds []uint64 // the other seeds whose wait has a line
 }
 
-// Compose returns the summary of a system. Its heading is zero if nothing notable happened.
+// Compose returns the summary of a system.
 func Compose(sys System) Summary {
 	c := &composer{System: sys}
-
-	var harms []finding
-	var own []*result.Incident // the longest of each kind that needs a cause
 	c.findings = c.listFindings()
 	for _, f := range c.findings {
 		if f.Main {
 			c.Targets = append(c.Targets, f.Finding)
 		}
-		if f.incident != nil && f.Run == c.Chosen {
-			own = append(own, f.incident)
-		} else {
-			harms = append(harms, f)
-		}
 	}
 
-	if len(own) > 0 {
-		c.tellWaits(own)
+	own := sliceutil.Filter(c.findings, func(f finding) bool { return f.Run == c.Chosen })
+	if !c.OtherSeedsOnly {
+		c.Setup = FindSetup(c.Chosen)
+		c.tellFailedOperations()
+		c.tellWaits(sliceutil.Filter(own, func(f finding) bool { return f.incident != nil }))
+		for _, f := range sliceutil.Filter(own, func(f finding) bool { return f.incident == nil }) {
+			c.tellHarm(f)
+		}
+		c.tellSideEffects()
 	}
-	for _, f := range sliceutil.Filter(harms, func(f finding) bool { return f.incident == nil }) {
-		c.tellHarm(f)
+
+	for _, f := range sliceutil.Filter(c.findings, func(f finding) bool { return f.Run != c.Chosen }) {
+		if f.incident == nil {
+			c.tellHarm(f)
+		} else {
+			c.tellOtherWait(f)
+		}
 	}
-	c.tellOtherWaits(sliceutil.Filter(harms, func(f finding) bool { return f.incident != nil }))
-	c.Heading = c.wordHeading(harms)
+	c.tellWorseSeeds()
+	c.Heading = c.wordHeading()
 	return c.Summary
 }
 
-// ComposeAlone returns the block of a single run, or nil if it has nothing to tell.
+// ComposeAlone returns the explanation of a single run. Its heading claims nothing about other seeds.
 func ComposeAlone(r *result.Result) *result.Block {
-	if s := Compose(System{Chosen: r, Runs: []*result.Result{r}}); !s.Heading.IsZero() {
-		return &s.Block
+	s := Compose(System{Chosen: r, Runs: []*result.Result{r}, alone: true})
+	return &s.Block
+}
+
+// FindSetup returns the line that describes the system of a run. It is zero if the result has no timeline.
+func FindSetup(r *result.Result) (setup result.Text) {
+	if len(r.Story) > 0 && r.Story[0].Kind == result.MomentScene {
+		return r.Story[0].Text
 	}
-	return nil
+	return setup
 }
 
 // finding is a harm that the block accounts for. If it is a wait, incident is the longest of its kind.
@@ -123,14 +137,29 @@ func (sys *System) findExplained(r *result.Result) *result.Result {
 	return r
 }
 
-// nameSeed returns the flag that repeats a run, unless the reader takes its seed for granted.
-func (sys *System) nameSeed(r *result.Result) result.Text {
-	if r == sys.Chosen && !sys.NameSeeds {
-		return result.Text{}
+// addLine adds a line on a run, and returns it. That of another seed stands under its flag.
+func (c *composer) addLine(r *result.Result, line result.BlockLine) result.BlockLine {
+	if r != c.Chosen {
+		line.What = i18n.Chain(comma, line.Figure, line.What)
+		line.Figure = wordSeed(r)
 	}
-	return wordSeed(r)
+	c.Lines = append(c.Lines, line)
+	return line
 }
 
-func (c *composer) addLine(figure result.Text, what i18n.Msg, cause result.Text) {
-	c.Lines = append(c.Lines, result.BlockLine{Figure: figure, What: what.Text(), Cause: cause})
+// tellFailedOperations tells the commands that did not succeed. One that fails halfway can be the cause of all that follows.
+func (c *composer) tellFailedOperations() {
+	failed := sliceutil.Filter(c.Chosen.Operations, func(o result.Operation) bool { return !o.OK })
+	for _, o := range failed[:min(len(failed), maxReasons)] {
+		what := i18n.Textf("the operation %s did not succeed", o.Do)
+		if len(o.Hosts) > 0 {
+			what = i18n.Textf("the operation %s on %s did not succeed", o.Do, ListNames(o.Hosts))
+		}
+		c.addLine(c.Chosen, result.BlockLine{Figure: wordPeriod([2]result.Number{o.At, o.At}), What: what, Cause: o.AnswerText()})
+	}
+
+	if n := len(failed) - maxReasons; n > 0 {
+		what := i18n.Pluralf(n, "%d more operation did not succeed; see --timeline", "%d more operations did not succeed; see --timeline", n)
+		c.addLine(c.Chosen, result.BlockLine{What: what})
+	}
 }

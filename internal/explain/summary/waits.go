@@ -11,7 +11,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file chooses the waits of a block, and words them in order of time.
+// This file words the waits of a run in order of time.
 
 const (
 	maxWaits = 4
@@ -28,11 +28,8 @@ type piece struct {
 }
 
 // wait is the pieces that have one cause. They have one side, unless both waited for the same thing at the same time.
-type wait struct {
-	pieces []piece
-	// caughtUp is when the backlog that it left was worked off, if that took a while.
-	caughtUp result.Number
-}
+// Its line has the words of the first piece.
+type wait struct{ pieces []piece }
 
 func listPieces(in *result.Incident) (list []piece) {
 	places := in.ByPartition
@@ -74,221 +71,224 @@ func listPeriods(pieces []piece) (list impact.Periods) {
 
 func isSlow(in *result.Incident) bool { return in.Kind == result.Degraded || in.Kind == result.Lagging }
 
-// group joins the pieces with the same side, severity and cause.
+// group makes one wait of the pieces with the same side, severity and sentence. It then joins those that are the same wait on
+// both sides or on several hosts.
 func group(pieces []piece) (waits []*wait) {
 	type key struct {
-		ruleKey
-		side    result.Side
-		slow    bool
-		because string // it tells the stages of a rule apart, such as a power cut and then a boot
+		cause result.Text
+		side  result.Side
+		slow  bool
 	}
 
+	var all []*wait
 	index := map[key]*wait{}
 	for _, p := range pieces {
-		k := key{ruleOf(&p.Reason), p.incident.Side, isSlow(p.incident), p.Because}
+		k := key{wordCause(&p.Reason, result.Text{}), p.incident.Side, isSlow(p.incident)}
 		if index[k] == nil {
 			index[k] = &wait{}
-			waits = append(waits, index[k])
+			all = append(all, index[k])
 		}
 		index[k].pieces = append(index[k].pieces, p)
+	}
+
+	for _, w := range all {
+		if i := slices.IndexFunc(waits, w.coincides); i >= 0 {
+			waits[i].pieces = append(waits[i].pieces, w.pieces...)
+		} else {
+			waits = append(waits, w)
+		}
 	}
 	return waits
 }
 
-// findMain returns the first period of a wait that is at least half as long as any, and its longest piece, whose words stand for the wait.
-func (w *wait) findMain() (main piece, period [2]result.Number) {
+// coincides reports whether two waits hold at about the same time, and differ at most in their side or their hosts.
+func (w *wait) coincides(o *wait) bool {
+	a, b := &w.pieces[0], &o.pieces[0]
+	isElsewhere := a.Rule == b.Rule && a.Because == b.Because && a.Value == b.Value && a.Host != b.Host && a.Host != "" && b.Host != ""
+	if isSlow(a.incident) != isSlow(b.incident) || (a.Text != b.Text && !isElsewhere) {
+		return false
+	}
+	return min(w.measure(), o.measure()) >= listPeriods(slices.Concat(w.pieces, o.pieces)).Total()/4*3
+}
+
+// findPeriod returns the first period of a wait that is at least half as long as any.
+func (w *wait) findPeriod() [2]result.Number {
 	periods := listPeriods(w.pieces).Join(briefBreak)
 	longest := slices.MaxFunc(periods, func(a, b [2]result.Number) int { return (a[1] - a[0]).Cmp(b[1] - b[0]) })
-	period = periods[slices.IndexFunc(periods, func(p [2]result.Number) bool { return p[1]-p[0] >= (longest[1]-longest[0])/2 })]
-
-	within := sliceutil.Filter(w.pieces, func(p piece) bool { return period[0] <= p.From && p.To <= period[1] })
-	return slices.MaxFunc(within, func(a, b piece) int { return (a.To - a.From).Cmp(b.To - b.From) }), period
+	return periods[slices.IndexFunc(periods, func(p [2]result.Number) bool { return p[1]-p[0] >= (longest[1]-longest[0])/2 })]
 }
 
 func (w *wait) measure() result.Number { return listPeriods(w.pieces).Total() }
-
-// tellWaits adds the lines on the disruption. Each of some incidents stands for a kind that has to get a cause.
-func (c *composer) tellWaits(required []*result.Incident) {
-	c.incidents = impact.ListDisruptions(c.Chosen)
-	for _, in := range required {
-		if !slices.Contains(c.incidents, in) {
-			c.incidents = append(c.incidents, in)
-		}
-	}
-
-	var causes, catchingUp, idle []piece
-	for _, in := range c.incidents {
-		for _, p := range listPieces(in) {
-			switch blocker.Kind(p.Blocker) {
-			case blocker.Idle:
-				idle = append(idle, p)
-			case blocker.CatchingUp:
-				catchingUp = append(catchingUp, p)
-			default:
-				causes = append(causes, p)
-			}
-		}
-	}
-	if len(causes) == 0 { // there was no outage to which it could belong
-		causes, catchingUp = catchingUp, nil
-	}
-
-	c.choose(joinSides(group(causes)), required)
-	slices.SortStableFunc(c.waits, func(a, b *wait) int {
-		_, first := a.findMain()
-		_, second := b.findMain()
-		return first[0].Cmp(second[0])
-	})
-
-	told := slices.Concat(listPeriods(idle), c.addCatchingUp(catchingUp))
-	for _, w := range c.waits {
-		c.tellWait(w)
-		if c.isLongest(w, result.WriteSide) || c.isLongest(w, result.ReadSide) {
-			c.LongestWaits = append(c.LongestWaits, c.Lines[len(c.Lines)-1])
-		}
-		told = append(told, listPeriods(w.pieces).Join(briefBreak)...)
-	}
-
-	switch total := c.listDisrupted().Total(); {
-	case len(c.waits) == 0:
-		c.addLine(wordLength(total), LabelDisrupted, noRecordedCause.Text())
-	case told.Total() < min(mostOf(total), total-briefBreak):
-		c.addLine(wordLength(total-told.Total()), LabelMore, i18n.T("other waits, which --timeline lists"))
-	}
-}
-
-func (c *composer) isLongest(w *wait, side result.Side) bool {
-	return w.has(side) && !slices.ContainsFunc(c.waits, func(o *wait) bool { return o.has(side) && o.measure() > w.measure() })
-}
-
-// joinSides makes one wait of two in which producers and consumers wait for the same thing at about the same time.
-func joinSides(waits []*wait) (joined []*wait) {
-	for _, w := range waits {
-		own, _ := w.findMain()
-		i := slices.IndexFunc(joined, func(o *wait) bool {
-			other, _ := o.findMain()
-			both := listPeriods(slices.Concat(w.pieces, o.pieces)).Total()
-			return !o.has(own.incident.Side) && isSlow(own.incident) == isSlow(other.incident) && sharesCause(&own.Reason, &other.Reason) &&
-				min(w.measure(), o.measure()) >= both/4*3
-		})
-
-		if i < 0 {
-			joined = append(joined, w)
-		} else {
-			joined[i].pieces = append(joined[i].pieces, w.pieces...)
-		}
-	}
-	return joined
-}
 
 func (w *wait) has(side result.Side) bool {
 	return slices.ContainsFunc(w.pieces, func(p piece) bool { return p.incident.Side == side })
 }
 
-// choose takes the longest wait of each required kind, and then those that explain most of the remaining time. Waits that
-// run in parallel with a chosen one come last.
-func (c *composer) choose(waits []*wait, required []*result.Incident) {
-	take := func(candidates []*wait, weigh func(*wait) result.Number) {
-		if len(candidates) > 0 && len(c.waits) < maxWaits {
-			c.waits = append(c.waits, slices.MaxFunc(candidates, func(a, b *wait) int { return weigh(a).Cmp(weigh(b)) }))
+// listWaits returns the waits of some incidents, the longest first. An incident without reasons is one wait.
+func listWaits(incidents ...*result.Incident) []*wait {
+	var pieces []piece
+	for _, in := range incidents {
+		own := listPieces(in)
+		if len(own) == 0 {
+			own = []piece{{result.Reason{From: in.From, To: in.To}, in, in.Partitions}}
+		}
+		pieces = append(pieces, own...)
+	}
+
+	waits := group(slices.DeleteFunc(pieces, func(p piece) bool { return blocker.Kind(p.Blocker) == blocker.Idle }))
+	slices.SortStableFunc(waits, func(a, b *wait) int { return b.measure().Cmp(a.measure()) })
+	return waits
+}
+
+// measureWaits returns the time in which any of some waits holds.
+func measureWaits(waits ...*wait) result.Number {
+	var periods impact.Periods
+	for _, w := range waits {
+		periods = append(periods, listPeriods(w.pieces)...)
+	}
+	return periods.Total()
+}
+
+// tellWaits adds the longest wait of each finding, and the other long ones, in order of time. A last line sums up the rest.
+func (c *composer) tellWaits(findings []finding) {
+	if len(findings) == 0 {
+		return
+	}
+	c.incidents = impact.ListDisruptions(c.Chosen)
+	for _, f := range findings {
+		c.incidents = sliceutil.AppendNew(c.incidents, f.incident)
+	}
+
+	all := listWaits(c.incidents...)
+	for _, f := range findings {
+		i := slices.IndexFunc(all, func(w *wait) bool {
+			return slices.ContainsFunc(w.pieces, func(p piece) bool { return p.incident == f.incident })
+		})
+		if i >= 0 {
+			c.waits = sliceutil.AppendNew(c.waits, all[i])
 		}
 	}
 
-	for _, in := range required {
-		isAlike := func(w *wait) bool {
-			return slices.ContainsFunc(w.pieces, func(p piece) bool { return p.incident.Side == in.Side && p.incident.Kind == in.Kind })
-		}
-		if !slices.ContainsFunc(c.waits, isAlike) {
-			take(sliceutil.Filter(waits, isAlike), (*wait).measure)
+	var rest []*wait
+	var isCut bool
+	for _, w := range sliceutil.Filter(all, func(w *wait) bool { return !slices.Contains(c.waits, w) }) {
+		if c.isLong(w) && len(c.waits) < maxWaits {
+			c.waits = append(c.waits, w)
+		} else {
+			isCut = isCut || c.isLong(w)
+			rest = append(rest, w)
 		}
 	}
 
-	down := impact.ListPeriods(sliceutil.Filter(c.incidents, func(in *result.Incident) bool { return !isSlow(in) })...).Total()
-	total := impact.ListPeriods(c.incidents...).Total()
-	isWorthALine := func(w *wait) bool {
-		switch p := &w.pieces[0]; {
-		case slices.Contains(c.waits, w):
-			return false
-		case isSlow(p.incident): // slow service beside a told wait adds nothing
-			return c.measureUntold(w) >= max(total/10, briefBreak)
-		case c.hasTold(&p.Reason) && slices.ContainsFunc(c.waits, func(o *wait) bool { return o.pieces[0].From < p.From }): // a later stage of a told cause
-			return c.measureUntold(w) >= max(down/6, briefBreak)
-		}
-		return w.measure() >= max(down/10, briefBreak)
-	}
-	for range maxWaits {
-		take(sliceutil.Filter(waits, isWorthALine), func(w *wait) result.Number { return c.measureUntold(w) + w.measure()/10 })
+	c.tellInOrder(all)
+	if total := measureWaits(all...); isCut || measureWaits(c.waits...) < min(mostOf(total), total-briefBreak) {
+		what := i18n.Pluralf(len(rest), "%d more wait took %s; see --timeline", "%d more waits took %s in all; see --timeline",
+			len(rest), wordLength(measureWaits(rest...)))
+		c.addLine(c.Chosen, result.BlockLine{What: what})
 	}
 }
 
-// measureUntold returns the part of a wait in which none of the chosen ones holds.
-func (c *composer) measureUntold(w *wait) result.Number {
-	var told impact.Periods
-	for _, o := range c.waits {
-		told = append(told, listPeriods(o.pieces)...)
+// isLong reports whether a wait takes a sixth of the downtime. Slow service counts only while none of the told waits holds.
+func (c *composer) isLong(w *wait) bool {
+	length := w.measure()
+	incidents := sliceutil.Filter(c.incidents, func(in *result.Incident) bool { return !isSlow(in) })
+	if isSlow(w.pieces[0].incident) {
+		length = measureWaits(append([]*wait{w}, c.waits...)...) - measureWaits(c.waits...)
+		incidents = c.incidents
 	}
-	return append(listPeriods(w.pieces), told...).Total() - told.Total()
+	return length >= max(impact.ListPeriods(incidents...).Total()/6, briefBreak)
 }
 
-// addCatchingUp gives the last wait the backlog that clients worked off right after it, and returns the periods that it
-// thereby tells.
-func (c *composer) addCatchingUp(pieces []piece) (told impact.Periods) {
-	for _, p := range listPeriods(pieces).Join(briefBreak) {
-		var last *wait
-		var end result.Number
-		for _, w := range c.waits {
-			if _, period := w.findMain(); period[0] <= p[0] && p[0] <= period[1]+briefBreak && period[1] >= end {
-				last, end = w, period[1]
-			}
-		}
+// tellInOrder adds the lines of the told waits. They name no side if the heading says all about that. byLength has them too.
+func (c *composer) tellInOrder(byLength []*wait) {
+	slices.SortStableFunc(c.waits, func(a, b *wait) int { return a.findPeriod()[0].Cmp(b.findPeriod()[0]) })
+	needsLabels := slices.ContainsFunc(c.waits, func(w *wait) bool {
+		return w.chooseLabel(c.Chosen) != c.waits[0].chooseLabel(c.Chosen) || !w.wordWhom(c.Chosen).IsZero() || w.pieces[0].incident.Kind != result.Down
+	})
 
-		if last != nil && p[1] > end+briefBreak {
-			last.caughtUp, told = p[1], append(told, p)
+	for _, w := range c.waits {
+		line := w.word(c.Chosen)
+		if slices.ContainsFunc(sides, func(side result.Side) bool {
+			return slices.IndexFunc(byLength, func(o *wait) bool { return o.has(side) }) == slices.Index(byLength, w)
+		}) {
+			c.LongestWaits = append(c.LongestWaits, line)
 		}
+		if !needsLabels {
+			line.What = result.Text{}
+		}
+		c.addLine(c.Chosen, line)
 	}
-	return told
 }
 
-func (c *composer) tellWait(w *wait) {
-	main, period := w.findMain()
-	var resumed, again, caughtUp result.Text
-	if first := main.incident.FirstResumed; period[0]+briefBreak < first && first < period[1]-briefBreak {
-		resumed = i18n.Textf("some resume at %s s", first.Fixed(0))
+// tellOtherWait adds the longest wait of an incident that only another seed has, unless its cause has been told.
+func (c *composer) tellOtherWait(f finding) {
+	waits := listWaits(f.incident)
+	if len(waits) == 0 {
+		return
 	}
-	if others := slices.DeleteFunc(listPeriods(w.pieces).Join(briefBreak), func(p [2]result.Number) bool { return p == period }); len(others) == 1 {
+	w := waits[0]
+	if !f.Open && (c.hasTold(&w.pieces[0].Reason) || blocker.Kind(w.pieces[0].Blocker) == blocker.CatchingUp) {
+		return
+	}
+
+	line := w.word(f.Run)
+	if f.Open {
+		line.Cause = i18n.Chain(semicolon, line.Cause, i18n.Textf(unrecovered, sideNames[f.Side].Text()))
+	}
+	line = c.addLine(f.Run, line)
+	if !isSlow(f.incident) || len(c.waits) == 0 {
+		c.LongestWaits = append(c.LongestWaits, line)
+	}
+	c.waits = append(c.waits, w)
+	c.toldSeeds = append(c.toldSeeds, f.Run.Seed)
+}
+
+// hasTold reports whether a line has a wait with the rule of a reason.
+func (c *composer) hasTold(why *result.Reason) bool {
+	return slices.ContainsFunc(c.waits, func(w *wait) bool {
+		told := &w.pieces[0]
+		return told.Text == why.Text || (why.Rule != "" && told.Rule == why.Rule)
+	})
+}
+
+// word returns the line of a wait.
+func (w *wait) word(r *result.Result) result.BlockLine {
+	first, period := &w.pieces[0], w.findPeriod()
+	var hosts []string
+	for _, p := range w.pieces {
+		if p.Text != first.Text {
+			hosts = sliceutil.AppendNew(hosts, p.Host)
+		}
+	}
+
+	var likewise, again result.Text
+	if len(hosts) > 0 {
+		likewise = i18n.Textf("likewise for %s", ListNames(hosts))
+	}
+	others := slices.DeleteFunc(listPeriods(w.pieces).Join(briefBreak), func(p [2]result.Number) bool { return p == period })
+	if len(others) == 1 {
 		again = i18n.Textf("also at %s", wordPeriod(others[0]))
 	} else if len(others) > 1 {
 		again = i18n.Textf("%d more times, for %s in all", len(others), wordLength(others.Total()))
 	}
-	if w.caughtUp > 0 {
-		caughtUp = i18n.Textf("catching up takes until %s s", w.caughtUp.Fixed(0))
-	}
 
-	// The words of one side may name its own client.
-	told, likewise := portion{Reason: main.Reason}, result.Text{}
-	for _, p := range w.pieces {
-		switch {
-		case !isElsewhere(&p.Reason, &main.Reason) || p.Text == main.Text:
-		case p.incident.Side == main.incident.Side:
-			told.elsewhere = true
-		case p.Host != "" && p.Host != main.Host:
-			likewise = i18n.Textf("likewise for %s", p.Host)
-		}
+	figure := wordPeriod(period)
+	if slices.ContainsFunc(w.pieces, func(p piece) bool { return p.incident.Open && p.incident.To == period[1] }) {
+		figure = i18n.Textf("from %s s", period[0].Fixed(0))
 	}
-	told.elsewhere = told.elsewhere && likewise.IsZero()
-	cause := i18n.Chain(colon, c.wordWhom(w), c.wordCause(c.Chosen, told, likewise))
-	c.addLine(wordPeriod(period), c.chooseLabel(w), i18n.Chain(semicolon, cause, resumed, again, caughtUp))
+	what := i18n.Chain(brackets, w.chooseLabel(r).Text(), w.wordWhom(r))
+	return result.BlockLine{Figure: figure, What: what, Cause: i18n.Chain(semicolon, wordCause(&first.Reason, likewise), again)}
 }
 
 // chooseLabel says what clients suffered in a wait. As in the table, reads have also stopped if consumers had nothing to read.
-func (c *composer) chooseLabel(w *wait) i18n.Msg {
-	main, period := w.findMain()
-	in, both := main.incident, w.has(result.WriteSide) && w.has(result.ReadSide)
-	idle := c.Chosen.Metrics["deliveries_stopped"] > 0 && isSilent(c.Chosen, result.WriteSide, period) && isSilent(c.Chosen, result.ReadSide, period)
+func (w *wait) chooseLabel(r *result.Result) i18n.Msg {
+	in, period := w.pieces[0].incident, w.findPeriod()
+	both := w.has(result.WriteSide) && w.has(result.ReadSide)
+	idle := r.Metrics["deliveries_stopped"] > 0 && isSilent(r, result.WriteSide, period) && isSilent(r, result.ReadSide, period)
 
 	switch slow := isSlow(in); {
 	case in.Weak > in.Messages/2:
-		return LabelWeakAcks
+		return labelWeakAcks
 	case slow && in.Failed > in.Messages/2:
 		return LabelSomeFail
 	case slow && both:

@@ -15,52 +15,40 @@ import (
 // This file says which part of the traffic a wait concerned. A RabbitMQ stream of the scenario counts as a topic.
 
 // wordWhom is "on 1 of 3 partitions" or "for 1 of 2 producers". It is zero if a wait concerned all clients.
-func (c *composer) wordWhom(w *wait) result.Text {
-	writes, reads := c.wordSide(w, result.WriteSide), c.wordSide(w, result.ReadSide)
+func (w *wait) wordWhom(r *result.Result) result.Text {
+	writes := w.wordSide(r, result.WriteSide)
+	reads := w.wordSide(r, result.ReadSide)
 	if writes == reads || !w.has(result.WriteSide) || !w.has(result.ReadSide) {
 		return cmp.Or(writes, reads)
 	}
 	return i18n.Textf("writes %s, and reads %s", cmp.Or(writes, i18n.T("for all producers")), cmp.Or(reads, i18n.T("for all consumers")))
 }
 
-func (c *composer) wordSide(w *wait, side result.Side) (text result.Text) {
-	own := &wait{pieces: sliceutil.Filter(w.pieces, func(p piece) bool { return p.incident.Side == side })}
-	if len(own.pieces) == 0 {
+func (w *wait) wordSide(r *result.Result, side result.Side) (text result.Text) {
+	period := w.findPeriod()
+	own := sliceutil.Filter(w.pieces, func(p piece) bool { return p.incident.Side == side && p.To >= period[0] && p.From <= period[1] })
+	if len(own) == 0 {
 		return text
 	}
 
-	main, period := own.findMain()
-	r, in := c.Chosen, main.incident
-	isParallel := func(o *wait) bool {
-		_, other := o.findMain()
-		return o != w && o.has(side) && min(period[1], other[1])-max(period[0], other[0]) > briefBreak
-	}
+	in := own[0].incident
 	var trickle result.Text
 	if in.Trickle > 0 {
 		trickle = i18n.T("apart from a trickle")
 	}
-	alone := !slices.ContainsFunc(c.waits, isParallel)
-	if isSilent(r, side, period) && alone { // the others only had no message waiting
-		return trickle
-	}
-
-	if alone { // its line also stands for the partitions that waited meanwhile, for a reason that no line tells
-		own.pieces = append(own.pieces, sliceutil.Filter(listPieces(in), func(p piece) bool {
-			return min(p.To, period[1])-max(p.From, period[0]) > (period[1]-period[0])/2
-		})...)
-	}
 
 	partitions, clients := map[string]bool{}, map[string]bool{}
-	for _, p := range own.pieces {
-		if p.To < period[0] || p.From > period[1] {
-			continue
-		}
+	for _, p := range own {
 		for _, name := range p.partitions {
 			partitions[name] = true
 		}
 		for _, name := range listOwners(p.incident) {
 			clients[name] = true
 		}
+	}
+
+	if len(partitions) >= len(in.Partitions) && isSilent(r, side, period) { // the others only had no message waiting
+		return trickle
 	}
 
 	names := slices.Sorted(maps.Keys(clients))
@@ -140,7 +128,7 @@ func listTopics(r *result.Result, partitions []string) (topics []string) {
 	return topics
 }
 
-// maxNames is how many names a list has, and how many causes one harm gets.
+// maxNames is how many names a list has.
 const maxNames = 3
 
 // ListNames is "a, b and c", or "a, b and 5 others".

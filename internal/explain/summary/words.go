@@ -1,7 +1,11 @@
 package summary
 
 import (
+	"cmp"
+	"regexp"
+	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/checker/impact"
@@ -13,43 +17,82 @@ const (
 	LabelNoService   i18n.Msg = "no service"
 	LabelNoWrites    i18n.Msg = "no writes"
 	LabelNoReads     i18n.Msg = "no reads"
-	LabelSlowService i18n.Msg = "slow"
+	LabelSlowService i18n.Msg = "slow service"
 	LabelSlowWrites  i18n.Msg = "slow writes"
 	LabelSlowReads   i18n.Msg = "slow reads"
-	LabelSomeFail    i18n.Msg = "some fail"
-	LabelAttempts    i18n.Msg = "failed attempts"
-	LabelWeakAcks    i18n.Msg = "weak acks"
-	LabelDisrupted   i18n.Msg = "disrupted"
-	LabelMore        i18n.Msg = "more"
+	LabelSomeFail    i18n.Msg = "some sends fail"
+	labelWeakAcks    i18n.Msg = "weak acks"
 )
 
-// HarmLabels are the labels of the lines on harmed messages.
+// HarmLabels are the labels of harmed messages in advice.
 var HarmLabels = map[result.HarmKind]i18n.Msg{
 	result.HarmLost: "lost", impact.Expired: "expired", result.HarmSkipped: "skipped", result.HarmCorrupted: "corrupted",
-	result.HarmPhantom: "phantom", result.HarmDiscarded: "erased", result.HarmFailed: "failed", result.HarmWeak: LabelWeakAcks,
-	result.HarmWaiting: "unread", result.HarmDuplicate: "duplicated", result.HarmReordered: "reordered",
+	result.HarmPhantom: "phantom", result.HarmDiscarded: "erased",
 }
 
-// The labels of sends that were not acknowledged.
-const (
-	LabelRefused   i18n.Msg = "refused"
-	LabelUnknown   i18n.Msg = "unknown"
-	LabelNeverSent i18n.Msg = "never sent"
-)
+// harmClauses say what happened to some messages, in the singular and in the plural.
+var harmClauses = map[result.HarmKind][2]i18n.Msg{
+	result.HarmLost:      {"%s message was lost", "%s messages were lost"},
+	impact.Expired:       {"%s message was dropped", "%s messages were dropped"},
+	result.HarmSkipped:   {"%s message was skipped", "%s messages were skipped"},
+	result.HarmCorrupted: {"%s message was corrupted", "%s messages were corrupted"},
+	result.HarmDiscarded: {"%s message was lost after delivery", "%s messages were lost after delivery"},
+	result.HarmPhantom:   {"%s rejected message was delivered", "%s rejected messages were delivered"},
+	result.HarmWeak:      {"%s message was weakly acknowledged", "%s messages were weakly acknowledged"},
+	result.HarmWaiting:   {"%s message was still unread at the end", "%s messages were still unread at the end"},
+	result.HarmDuplicate: {"%s message was duplicated", "%s messages were duplicated"},
+	result.HarmReordered: {"%s message was reordered", "%s messages were reordered"},
+}
 
-// labelFailed names the outcome of a run's failed sends, if they all have the same.
-func labelFailed(r *result.Result) i18n.Msg {
-	if r.CountsAttempts {
-		return LabelAttempts
+// wordHarm is "7 messages were skipped". It claims no more than the servers of a served session have seen.
+func wordHarm(r *result.Result, kind result.HarmKind, n int64) result.Text {
+	clauses, ok := harmClauses[kind]
+	if !ok {
+		return impact.DescribeIn(r, kind, n)
 	}
 
-	counts := divideFailed(r)
-	for _, outcome := range sendOutcomes {
-		if len(counts) == 1 && counts[outcome] > 0 {
-			return outcome
-		}
+	text := i18n.Textf(clauses[1], i18n.Number(n))
+	if n == 1 {
+		text = i18n.Textf(clauses[0], "1")
 	}
-	return HarmLabels[result.HarmFailed]
+	if slices.Contains(r.LowerBounds, impact.FigureOf(kind).Metric) {
+		return i18n.Textf("at least %s", text)
+	}
+	return text
+}
+
+// noRecordedCause is for a result that has only figures, such as another seed in a file of an earlier release.
+const noRecordedCause i18n.Msg = "the result does not record the cause"
+
+// wordCause is the text of a reason, followed by the setting that decides it and by a note.
+func wordCause(why *result.Reason, note result.Text) result.Text {
+	var setting result.Text
+	if why.Setting != "" && !why.Incidental && !why.Unexpired {
+		setting = i18n.Raw(NameSetting(why.Setting) + "=" + why.Value)
+	}
+	return i18n.Chain(brackets, cmp.Or(why.Text, noRecordedCause.Text()), i18n.Chain(semicolon, setting, note))
+}
+
+// plainWord begins a text, and is not the name of a host, a setting or a program.
+var plainWord = regexp.MustCompile(`^[a-z]+([ :,;]|\.$)`)
+
+// WordSentence returns a line as a sentence, with a capital and a full stop.
+//
+//mqsim:typography it changes only the case of a letter
+func WordSentence(l result.BlockLine) result.Text {
+	text := i18n.Textf("%s.", i18n.Chain(colon, l.What, l.Cause))
+	if plainWord.MatchString(text.En) && !strings.HasPrefix(text.En, "mqsim ") {
+		text.En = strings.ToUpper(text.En[:1]) + text.En[1:]
+	}
+	return text
+}
+
+// NameSetting returns a setting without its section: the name that the broker's manual uses.
+func NameSetting(setting string) string {
+	if _, name, ok := strings.Cut(setting, "."); ok {
+		return name
+	}
+	return setting
 }
 
 var (
@@ -76,13 +119,16 @@ func FormatSeconds(n result.Number) string {
 
 func wordLength(n result.Number) result.Text { return i18n.Raw(FormatSeconds(n) + " s") }
 
-// wordPeriod is "10–26 s". A brief period has decimals.
+// wordPeriod is "10–26 s". A brief period has decimals. A backlog is written before the load, which begins at 0 s.
 func wordPeriod(p [2]result.Number) result.Text {
 	digits := 0
 	if p[1]-p[0] < briefBreak {
 		digits = 1
 	}
-	return i18n.Raw(p[0].Fixed(digits) + "–" + p[1].Fixed(digits) + " s")
+	if p[0] < 0 {
+		return i18n.Textf("up to %s s", max(p[1], 0).Fixed(digits))
+	}
+	return i18n.Raw(strings.Join(slices.Compact([]string{p[0].Fixed(digits), p[1].Fixed(digits)}), "–") + " s")
 }
 
 func wordSeed(r *result.Result) result.Text {

@@ -15,8 +15,9 @@ import (
 )
 
 // describeSystem names the product, its version and mode, the replication, and the settings that decide: those that
-// define an acknowledgement, and those that the scenario changes.
-func describeSystem(run *runview.Run) i18n.Text {
+// define an acknowledgement, and those that the scenario changes. An explanation begins with that setup. A timeline adds the
+// details: the settings for which the setup has no room, and the workload.
+func describeSystem(run *runview.Run) (setup, details i18n.Text) {
 	s := &system{run: run}
 	product := termsOf(run.Model).product + " " + run.Settings.Version()
 	var parts []i18n.Text
@@ -28,17 +29,22 @@ func describeSystem(run *runview.Run) i18n.Text {
 	case "rabbitmq":
 		parts = s.rabbitMQ(product)
 	}
-	parts = slices.Concat(parts, s.quirks(), s.workload())
+	modes, load := s.workload()
 	s.addChanged()
 	s.addSetup()
-	for i, setting := range s.settings {
-		if i == maxSettings-1 && len(s.settings) > maxSettings {
-			parts = append(parts, i18n.Textf("%d more settings", len(s.settings)-i))
-			break
-		}
-		parts = append(parts, i18n.Raw(setting))
+
+	first, rest := cutSettings(s.settings, setupSettings)
+	further, _ := cutSettings(rest, maxSettings)
+	return i18n.Chain(comma, slices.Concat(parts, s.quirks(), modes, first)...), i18n.Chain(comma, slices.Concat(further, load)...)
+}
+
+// cutSettings shortens a list to a limit. Its last entry then counts the rest.
+func cutSettings(all []i18n.Text, limit int) (kept, rest []i18n.Text) {
+	if len(all) <= limit {
+		return all, nil
 	}
-	return i18n.Chain(comma, parts...)
+	rest = all[limit-1:]
+	return append(slices.Clone(all[:limit-1]), i18n.Textf("%d more settings", len(rest))), rest
 }
 
 // quirks lists the historical behaviours that the scenario turns on or off against what the version does.
@@ -59,8 +65,8 @@ func (s *system) quirks() (parts []i18n.Text) {
 // system collects the settings of a description.
 type system struct {
 	run      *runview.Run
-	named    []string // settings that the description covers
-	settings []string // name=value
+	named    []string    // settings that the description covers
+	settings []i18n.Text // name=value
 }
 
 // values returns the distinct values of a setting over all streams and their clients.
@@ -156,8 +162,27 @@ func (s *system) add(section models.Section, name string) {
 		if strings.HasSuffix(name, ".class") { // with its Java package, the name is wider than a terminal
 			value = value[strings.LastIndexByte(value, '.')+1:]
 		}
-		s.settings = append(s.settings, name+"="+value)
+		s.settings = append(s.settings, annotate(i18n.Raw(name+"="+value), s.noteIdle(section, name)))
 	}
+}
+
+// noteIdle says so if a setting does not do in this system what its name promises.
+func (s *system) noteIdle(section models.Section, name string) (note i18n.Text) {
+	setting := s.run.Settings.Table().Find(section, name)
+	key, needed, isLimited := strings.Cut(setting.OnlyWith, "=")
+	switch {
+	case !setting.Effect && (!setting.Served || !s.run.External):
+		return i18n.T("not simulated")
+	case isLimited && s.value(models.Topology, key) != needed:
+		return i18n.T("no effect in this mode")
+	case name == "brokerRole" && !s.hasFixedRoles():
+		return i18n.T("no effect in this mode")
+	case name == "brokerRole" && s.run.Settings.Int(models.Topology, "slaves") == 0:
+		return i18n.T("there is no slave")
+	case name == "min.insync.replicas" && s.value(section, name) != "1" && !s.run.External && !slices.Contains(s.values(models.ProducerSection, "acks"), "all"):
+		return i18n.T("only acks=all waits for them")
+	}
+	return note
 }
 
 // addChanged lists the settings that the scenario gives another value than the default.
@@ -194,20 +219,20 @@ func (s *system) addSetup() {
 			continue
 		}
 		for _, d := range f.Op.Definition {
-			s.settings = sliceutil.AppendNew(s.settings, d.Name+"="+d.Value)
+			s.settings = sliceutil.AppendNew(s.settings, i18n.Raw(d.Name+"="+d.Value))
 		}
 	}
 }
 
 // byRole lists a setting that producers and consumers both have: for each of them, and for the brokers if it is changed.
-func (s *system) byRole(name string, changed models.Section) (all []string) {
+func (s *system) byRole(name string, changed models.Section) (all []i18n.Text) {
 	for _, section := range []models.Section{models.Broker, models.ProducerSection, models.ConsumerSection} {
 		setting, value := s.run.Settings.Table().Find(section, name), s.value(section, name)
 		if setting == nil {
 			continue
 		}
 		if usual, _ := s.run.Settings.Default(setting); section == changed || value != usual {
-			all = append(all, setting.Key()+"="+value)
+			all = append(all, i18n.Raw(setting.Key()+"="+value))
 		}
 	}
 	return all
@@ -236,7 +261,7 @@ func (s *system) kafka(product string) []i18n.Text {
 		factors = counts
 	}
 	if len(factors) > 0 {
-		parts = append(parts, i18n.Textf("replication factor %s", strings.Join(factors, "/")))
+		parts = append(parts, annotate(i18n.Textf("replication factor %s", strings.Join(factors, "/")), s.noteOwnFactor()))
 	}
 	if !s.run.External {
 		s.add(models.ProducerSection, "acks")
@@ -245,6 +270,19 @@ func (s *system) kafka(product string) []i18n.Text {
 		s.add(models.Topic, "min.insync.replicas")
 	}
 	return parts
+}
+
+// noteOwnFactor says so if a topic is replicated only because mqsim does that by default. Real clients create their own topics.
+func (s *system) noteOwnFactor() (note i18n.Text) {
+	isDefault := func(stream models.Stream) bool {
+		set := s.run.Settings.ForStream(&stream)
+		return len(stream.Assignment) == 0 && !set.IsSet(models.Topic, "replication.factor") && !set.IsSet(models.Broker, "default.replication.factor")
+	}
+	isReplicated := slices.ContainsFunc(s.replicas(), func(n string) bool { return n != "1" })
+	if isReplicated && !s.run.Assigned && !s.run.External && slices.ContainsFunc(s.run.Streams, isDefault) {
+		return i18n.T("mqsim's default; Kafka's is 1")
+	}
+	return note
 }
 
 func (s *system) rocketMQ(product string) []i18n.Text {
@@ -268,10 +306,16 @@ func (s *system) rocketMQ(product string) []i18n.Text {
 		layout = i18n.Textf("%d broker groups of %s", groups, layout)
 	}
 	parts := []i18n.Text{title, layout}
-	if slaves > 0 && (mode == "classic" || mode == "acting-master") {
+	if slaves > 0 && s.hasFixedRoles() {
 		parts = append(parts, s.brokerRole())
 	}
 	return append(parts, i18n.Raw(s.value(models.Broker, "flushDiskType")))
+}
+
+// hasFixedRoles reports whether brokerRole decides how RocketMQ replicates. It does not if masters are elected.
+func (s *system) hasFixedRoles() bool {
+	mode := s.run.Settings.Str(models.Topology, "mode")
+	return mode == "classic" || mode == "acting-master"
 }
 
 // brokerRole names the role of RocketMQ's masters. From 5.0 on, that alone does not make them wait for a slave.

@@ -20,12 +20,13 @@ const (
 
 // How much the timeline lists.
 const (
-	few          = 3  // causes, groups of partitions, conditions or elections in one entry; so many repeats are told once
-	maxNames     = 4  // hosts, partitions or streams in one sentence
-	maxIncidents = 5  // of each side that are not minor
-	maxConsumers = 6  // that are listed one by one
-	maxSettings  = 8  // in the description of a system
-	maxEssential = 12 // faults, operations and failures that are not minor
-	maxNotable   = 16 // other events that are not minor
-	maxRepeats   = 50 // later occurrences are not even minor entries
+	few           = 3  // causes, groups of partitions, conditions or elections in one entry; so many repeats are told once
+	maxNames      = 4  // hosts, partitions or streams in one sentence
+	maxIncidents  = 5  // of each side that are not minor
+	maxConsumers  = 6  // that are listed one by one
+	setupSettings = 4  // in the setup of a system, which should fit two lines
+	maxSettings   = 8  // in its details
+	maxEssential  = 12 // faults, operations and failures that are not minor
+	maxNotable    = 16 // other events that are not minor
+	maxRepeats    = 50 // later occurrences are not even minor entries
 )

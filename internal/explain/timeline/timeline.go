@@ -127,7 +127,8 @@ func (b *builder) sort() {
 }
 
 func (b *builder) moments(since sim.Time) []result.Moment {
-	out := []result.Moment{{Kind: result.MomentScene, Text: describeSystem(b.run)}}
+	setup, details := describeSystem(b.run)
+	out := []result.Moment{{Kind: result.MomentScene, Text: setup, Details: details}}
 	for _, e := range b.entries {
 		if e.at >= since {
 			out = append(out, result.Moment{

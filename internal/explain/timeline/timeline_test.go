@@ -71,15 +71,40 @@ func firstScreen(t *testing.T, run *runview.Run, r *result.Result) (lines []stri
 
 func TestSystemNamesVersionModeAndDecidingSettings(t *testing.T) {
 	for system, want := range map[string]string{
-		`kafka: {version: "3.9.1", coordination: zookeeper, producer: {acks: 1}, broker: {zookeeper.session.timeout.ms: 6000}}`: "Kafka 3.9.1 with ZooKeeper, 3 brokers, replication factor 3, acks=1, min.insync.replicas=1, zookeeper.session.timeout.ms=6000",
+		`kafka: {version: "3.9.1", coordination: zookeeper, producer: {acks: 1}, broker: {zookeeper.session.timeout.ms: 6000}}`: "Kafka 3.9.1 with ZooKeeper, 3 brokers, replication factor 3 (mqsim's default; Kafka's is 1), acks=1, min.insync.replicas=1, zookeeper.session.timeout.ms=6000",
 		`rocketmq: {version: "4.9.8", broker: {flushDiskType: SYNC_FLUSH}}`:                                                     "RocketMQ 4.9.8, 1 master + 1 slave, ASYNC_MASTER, SYNC_FLUSH",
 		`rocketmq: {version: "5.3.3", mode: dledger, brokerGroups: 2}`:                                                          "RocketMQ 5.3.3 with DLedger, 2 broker groups of 1 master + 2 slaves, ASYNC_FLUSH",
 		`rabbitmq: {version: "3.10.25", policy: {ha-mode: all}}`:                                                                "RabbitMQ 3.10.25, 3 nodes, classic queue mirrored on 3 nodes",
 		`rabbitmq: {version: "3.7.28", policy: {ha-mode: all}}`:                                                                 "RabbitMQ 3.7.28, 3 nodes, classic queue mirrored on 3 nodes",
 		`rabbitmq: {version: "4.2.9", queue: {x-queue-type: quorum}}`:                                                           "RabbitMQ 4.2.9, 3 nodes, quorum queue with 3 replicas",
 	} {
-		require.Equal(t, want, describeSystem(view(t, system)).En)
+		setup, _ := describeSystem(view(t, system))
+		require.Equal(t, want, setup.En)
 	}
+}
+
+func TestSetupMarksWhatItsSettingsDoNotSay(t *testing.T) {
+	for system, want := range map[string]string{
+		`kafka: {topic: {replication.factor: 3}}`:                       "replication factor 3, acks",
+		`kafka: {broker: {default.replication.factor: 3}}`:              "replication factor 3, acks",
+		`kafka: {assignment: [[1, 2, 3]]}`:                              "replication factor 3, acks",
+		`kafka: {topic: {min.insync.replicas: 2}, producer: {acks: 1}}`: "min.insync.replicas=2 (only acks=all waits for them)",
+
+		`kafka: {version: "3.9", coordination: kraft, broker: {zookeeper.session.timeout.ms: 6000}}`: "6000 (no effect in this mode)",
+
+		`rocketmq: {version: "5.3", broker: {brokerRole: SYNC_MASTER}}`:                "SYNC_MASTER that waits for no slave",
+		`rocketmq: {version: "5.3", mode: dledger, broker: {brokerRole: SYNC_MASTER}}`: "SYNC_MASTER (no effect in this mode)",
+		`rocketmq: {version: "4.9", slaves: 0, broker: {brokerRole: SYNC_MASTER}}`:     "SYNC_MASTER (there is no slave)",
+	} {
+		setup, _ := describeSystem(view(t, system))
+		require.Contains(t, setup.En, want)
+	}
+}
+
+func TestSetupLeavesFurtherSettingsToItsDetails(t *testing.T) {
+	setup, details := describeSystem(view(t, `kafka: {producer: {linger.ms: 7, batch.size: 700, request.timeout.ms: 7000}}`))
+	require.Contains(t, setup.En, ", 2 more settings")
+	require.Equal(t, 2, strings.Count(details.En, "=7"), details.En)
 }
 
 func TestSystemHasTheSettingsOfItsStreams(t *testing.T) {
@@ -87,7 +112,8 @@ func TestSystemHasTheSettingsOfItsStreams(t *testing.T) {
 	second := run.Streams[0].Producers[0]
 	second.Settings = models.Settings{{Name: "acks", Value: "1"}}
 	run.Streams[0].Producers = append(run.Streams[0].Producers, second)
-	require.Contains(t, describeSystem(run).En, "acks=all/1")
+	setup, _ := describeSystem(run)
+	require.Contains(t, setup.En, "acks=all/1")
 }
 
 func TestFaultsHaveTheirMeasureAndDirection(t *testing.T) {

@@ -12,16 +12,16 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
-// workload describes what sets the streams apart from one partition whose consumers keep up.
-func (s *system) workload() []i18n.Text {
+// workload describes what sets the streams apart from one partition whose consumers keep up. The modes decide safety, and the rest the load.
+func (s *system) workload() (modes, load []i18n.Text) {
 	if s.run.External {
-		return nil // how real applications consume is not known
+		return nil, nil // how real applications consume is not known
 	}
 	var consumers []models.ConsumerGroup
 	for _, stream := range s.run.Streams {
 		consumers = append(consumers, stream.Consumers...)
 	}
-	return slices.Concat(s.layout(), s.processing(consumers), s.ordering(), s.failuresAndStarts(consumers), s.modes(consumers))
+	return slices.Concat(s.ordering(), s.modes(consumers)), slices.Concat(s.layout(), s.processing(consumers), s.failuresAndStarts(consumers))
 }
 
 // layout describes the partitions and what they hold at the start.

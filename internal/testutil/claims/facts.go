@@ -75,7 +75,9 @@ func (x *extractor) add(parts ...Fact) {
 }
 
 func (x *extractor) prints(text string) bool {
-	return x.report == "" || strings.Contains(x.report, joinLines(text))
+	text = joinLines(text)
+	capitalised := strings.ToUpper(text[:min(1, len(text))]) + text[min(1, len(text)):] // as it begins a sentence
+	return x.report == "" || strings.Contains(x.report, text) || strings.Contains(x.report, capitalised)
 }
 
 func (x *extractor) addRun(r *result.Result) {

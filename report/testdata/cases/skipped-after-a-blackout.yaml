@@ -12,7 +12,7 @@ x-race:
   - {harm: skipped}
 x-must:
   - {harm: skipped, from: 105..}
-  - {text: "s, still stored"}
+  - {text: ", still stored"}
   - {text: "Later messages get the same offsets"}
   - {fix: skipped, setting: producer.acks=all, after: 0}
   - {fix: skipped, setting: topic.flush.messages=1, after: 0}

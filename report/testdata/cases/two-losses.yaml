@@ -16,6 +16,6 @@ x-view: report
 x-must:
   - {harm: lost, count: 880..960, from: 14..16, to: 60..63, setting: producer.acks=1}
   - {harm: lost, rule: harm.unflushed, from: 75..110, to: 109..111}
-  - {text: "lost acknowledged at 15.0–6"}
+  - {text: "15–6"}
   - {text: "lost acknowledged at 10"}
   - {text: "; reads lagged for"}

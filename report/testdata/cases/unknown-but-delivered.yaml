@@ -9,4 +9,4 @@ faults:
 x-view: report
 x-must:
   - {harm: unknown}
-  - {text: "sends: 130 unknown (130 delivered)"}
+  - {text: "130 failed sends were delivered anyway"}
