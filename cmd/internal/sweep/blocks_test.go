@@ -24,12 +24,12 @@ import (
 // This file has three further properties of every report, about its waits, its losses and its fix. They read the Markdown, which does not wrap.
 
 var (
-	printedPeriod = regexp.MustCompile(`(?m)(?:^- |; also at )(-?[\d.]+)–([\d.]+) s(?:.*; catching up takes until (\d+) s$)?`)
-	alsoAt        = regexp.MustCompile(`; also at ([\d.]+)–([\d.]+) s()`)
-	printedLength = regexp.MustCompile(`(?m)^- ([\d.]+) s more|more times, for ([\d.]+) s in all`)
+	printedPeriod = regexp.MustCompile(`(?m)(?:^- |; also at )(?:from ([\d.]+)|(?:([\d.]+)–|up to )([\d.]+)) s`)
+	printedHarm   = regexp.MustCompile(`(?m)^- [^:]*: [\d,]+ (?:(?:rejected )?messages? (?:was|were)|sends? failed).*$`)
+	printedLength = regexp.MustCompile(`(?:more waits? took|more times, for) ([\d.]+) s`)
 	printedFix    = regexp.MustCompile(`(?m)^- (?:Fix|Plan): .*→.*$`)
-	printedLoss   = regexp.MustCompile(`(?m)^- [\d,]+ (lost|expired|skipped|corrupted|phantom|erased): (.*)$`)
-	lossInHeading = regexp.MustCompile(`(?m)^\*\*[^*]+\*\*: .*messages? (lost|expired|skipped|corrupted|erased)`)
+	printedLoss   = regexp.MustCompile(`(?m)^- (.*)[\d,]+ (?:rejected )?messages? (?:was|were) (lost after delivery|lost|dropped|skipped|corrupted|delivered)( \(|: )`)
+	lossInHeading = regexp.MustCompile(`(?m)^\*\*[^*]+\*\*: .*\d messages? (was|were) (lost|dropped|skipped|corrupted)`)
 	triedChange   = regexp.MustCompile(`--what-if (?:'([^']+)'|(\S+))`)
 	printedTime   = regexp.MustCompile(`([\d.]+)(\+?) s`)
 )
@@ -63,15 +63,15 @@ func checkCovered(t *testing.T, runs []observation, file *result.File) {
 	// A time is rounded to a second, and a wait may begin before it is late.
 	slack := time.Second + duration(o.Ledger.SLO)
 	var printed []wait
-	for _, m := range slices.Concat(printedPeriod.FindAllStringSubmatch(text, -1), alsoAt.FindAllStringSubmatch(text, -1)) {
-		printed = append(printed, wait{from: parseSeconds(m[1]) - slack, to: parseSeconds(cmp.Or(m[3], m[2])) + slack})
+	for _, m := range printedPeriod.FindAllStringSubmatch(printedHarm.ReplaceAllString(text, ""), -1) {
+		printed = append(printed, wait{from: parseSeconds(m[1]+m[2]) - slack, to: parseSeconds(cmp.Or(m[3], o.Ended.Fixed(1))) + slack})
 	}
 
 	disrupted := o.listDisrupted()
 	total := measureUnion(disrupted)
 	covered := total + measureUnion(printed) - measureUnion(slices.Concat(disrupted, printed))
 	for _, m := range printedLength.FindAllStringSubmatch(text, -1) {
-		covered += parseSeconds(m[1] + m[2])
+		covered += parseSeconds(m[1])
 	}
 
 	shortfall := total/5*4 - covered - 2*slack
@@ -205,11 +205,11 @@ func checkLosses(t *testing.T, blocks string) {
 	require.False(t, len(losses) == 0 && lossInHeading.MatchString(blocks), "a loss has no line in\n%s", blocks)
 
 	for _, at := range losses {
-		kind, line, rest := blocks[at[2]:at[3]], blocks[at[4]:at[5]], blocks[at[1]:]
-		if kind == "corrupted" || kind == "phantom" {
-			require.Regexp(t, `(delivered at [\d.–]+ s|found by the final read): `, line)
-		} else {
-			require.Regexp(t, `(acknowledged|sent) (at|up to) [\d.–]+ s( and [\d.–]+ s)?, [^:]*(stored|readable): `, line)
+		before, outcome := blocks[at[2]:at[3]], blocks[at[4]:at[5]]
+		rest := blocks[at[1]:]
+		kind := cmp.Or(map[string]string{"dropped": "expired", "lost after delivery": "erased", "delivered": "phantom"}[outcome], outcome)
+		if kind != "corrupted" && kind != "phantom" { // these have no time if only the final read has found them
+			require.Regexp(t, `[\d.]+ s[:,] `, before)
 		}
 
 		figure := kind

@@ -110,7 +110,10 @@ func (c *composer) tellHarm(f finding) {
 		return
 	}
 
-	told := shares[:min(len(shares), maxReasons)]
+	told := shares
+	if len(shares) > maxReasons+1 { // a single one takes the place of the line on the rest
+		told = shares[:maxReasons]
+	}
 	slices.SortStableFunc(told, func(a, b *share) int { return a.findPeriod()[0].Cmp(b.findPeriod()[0]) })
 	for _, s := range told {
 		line := c.addLine(f.Run, s.word(f.Run, f.Harm))
@@ -135,7 +138,7 @@ func wordRest(f finding, rest []*share) result.Text {
 	if slices.ContainsFunc(rest, func(s *share) bool { return !s.wordGroup(f.Run).IsZero() }) {
 		return i18n.Textf("for other groups or reasons, %s (counted for each group); see --timeline", harm)
 	}
-	return i18n.Pluralf(len(rest), "for %d other reason, %s; see --timeline", "for %d other reasons, %s; see --timeline", len(rest), harm)
+	return i18n.Textf("for %d other reasons, %s; see --timeline", len(rest), harm)
 }
 
 func (s *share) findPeriod() (whole [2]result.Number) {
@@ -235,7 +238,7 @@ func (c *composer) tellSideEffects() {
 	idle := max(r.Metrics["read_idle"], r.Metrics["deliveries_stopped"])
 	if impact.Count(r, result.HarmLost)+impact.Count(r, result.HarmSkipped) > 0 && idle >= 2*down+briefBreak {
 		length := wordLength(max(r.Metrics["read_idle"], idle-down))
-		c.addLine(r, result.BlockLine{What: i18n.Textf("without these messages, a partition or queue delivered nothing for %s", length)})
+		c.addLine(r, result.BlockLine{What: i18n.Textf("without the lost or skipped messages, a partition or queue delivered nothing for %s", length)})
 	}
 
 	var delivered int64

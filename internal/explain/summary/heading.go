@@ -101,8 +101,11 @@ func (c *composer) wordDowntime(r *result.Result) result.Text {
 	}
 
 	down := max(measureDowntime(writes), measureDowntime(reads))
-	slow := i18n.Chain(comma, wordSlow(result.WriteSide, writes, down), wordSlow(result.ReadSide, reads, down))
-	if down < second && !writesOpen && !readsOpen && !slow.IsZero() {
+	var slow result.Text
+	if !writesOpen && !readsOpen {
+		slow = i18n.Chain(comma, wordSlow(result.WriteSide, writes, down), wordSlow(result.ReadSide, reads, down))
+	}
+	if down < second && !slow.IsZero() {
 		return slow
 	}
 

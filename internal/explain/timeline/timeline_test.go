@@ -85,10 +85,10 @@ func TestSystemNamesVersionModeAndDecidingSettings(t *testing.T) {
 
 func TestSetupMarksWhatItsSettingsDoNotSay(t *testing.T) {
 	for system, want := range map[string]string{
-		`kafka: {topic: {replication.factor: 3}}`:                       "replication factor 3, acks",
-		`kafka: {broker: {default.replication.factor: 3}}`:              "replication factor 3, acks",
-		`kafka: {assignment: [[1, 2, 3]]}`:                              "replication factor 3, acks",
-		`kafka: {topic: {min.insync.replicas: 2}, producer: {acks: 1}}`: "min.insync.replicas=2 (only acks=all waits for them)",
+		`kafka: {version: "4.1", topic: {replication.factor: 3}}`:                       "replication factor 3, acks",
+		`kafka: {version: "4.1", broker: {default.replication.factor: 3}}`:              "replication factor 3, acks",
+		`kafka: {version: "4.1", assignment: [[1, 2, 3]]}`:                              "replication factor 3, acks",
+		`kafka: {version: "4.1", topic: {min.insync.replicas: 2}, producer: {acks: 1}}`: "min.insync.replicas=2 (only acks=all waits for them)",
 
 		`kafka: {version: "3.9", coordination: kraft, broker: {zookeeper.session.timeout.ms: 6000}}`: "6000 (no effect in this mode)",
 
@@ -102,7 +102,7 @@ func TestSetupMarksWhatItsSettingsDoNotSay(t *testing.T) {
 }
 
 func TestSetupLeavesFurtherSettingsToItsDetails(t *testing.T) {
-	setup, details := describeSystem(view(t, `kafka: {producer: {linger.ms: 7, batch.size: 700, request.timeout.ms: 7000}}`))
+	setup, details := describeSystem(view(t, `kafka: {version: "4.1", producer: {linger.ms: 7, batch.size: 700, request.timeout.ms: 7000}}`))
 	require.Contains(t, setup.En, ", 2 more settings")
 	require.Equal(t, 2, strings.Count(details.En, "=7"), details.En)
 }

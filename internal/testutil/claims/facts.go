@@ -29,7 +29,7 @@ type View struct {
 // Extract returns the facts of a result that a view shows. It looks for each by the text that the result has for it, so it
 // does not depend on any wording.
 func Extract(r *result.Result, view View) []Fact {
-	x := extractor{system: r.System, report: joinLines(view.Report)}
+	x := extractor{system: r.System, report: joinLines(view.Report), isTimeline: view.Timeline}
 
 	x.addRun(r)
 	for i := range r.Incidents {
@@ -61,6 +61,7 @@ func Extract(r *result.Result, view View) []Fact {
 }
 
 type extractor struct {
+	isTimeline     bool
 	system, report string
 	facts          []Fact
 }
@@ -162,7 +163,7 @@ func (x *extractor) addReasons(explained Fact, reasons []result.Reason) {
 			"rule": strings.Fields(why.Rule + " " + why.Because), "blocker": {why.Blocker}, "host": strings.Fields(why.Host + " " + why.Hosts),
 			"for": format(total[why.Text]), "unexpired": format(why.Unexpired), "text": {why.Text.En},
 		}
-		if x.prints(why.Origin.En) {
+		if !x.isTimeline || x.prints(why.Origin.En) { // an explanation leaves the fault behind its causes to the timeline
 			f["fault"] = strings.Fields(why.Fault + " " + why.OtherFaults)
 		}
 		if x.prints(why.Until.En) {

@@ -9,5 +9,7 @@ faults:
 x-view: report
 x-must:
   - {side: write, open: true}
-  - {text: "is elected leader of t0-0 at"}
-  - {text: "never sent"}
+  - {side: write, host: producer-0, setting: producer.interrupt_blocked_publish=false}
+x-verbose:
+  - {text: "is elected leader of t0-0"}
+  - {harm: failed, status: unsent}

@@ -25,7 +25,8 @@ x-race:
   - {harm: skipped, client: sms}
 x-must:
   - {harm: discarded, count: 230..270, from: 39..41, to: 49..51, rule: rocketmq.lagging-slave-promoted}
-  - {text: "in order, for group stock (also affected: points)"}
+  - {text: "in order, for group stock"}
+  - {text: "in order, for group points"}
   - {text: "in sms, for group sms"}
 x-must-not:
   - {harm: skipped, fault: op-1}

@@ -9,6 +9,6 @@ faults:
 x-view: report
 x-must:
   - {harm: lost, rule: kafka.leader-alone, for: 1..20}
-  - {text: " s and 70."}
+  - {text: "70–7"}
 x-must-not:
   - {harm: lost, for: 30..}

@@ -10,6 +10,7 @@ x-view: report
 x-golden: true
 x-must:
   - {harm: lost, rule: kafka.deposed-leader, setting: producer.acks=1}
-  - {text: "likewise on other hosts"}
+  - {text: "broker-1 did not know"}
+  - {text: "broker-2 did not know"}
 x-must-not:
   - {rule: common.likewise}

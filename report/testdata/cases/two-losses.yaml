@@ -16,6 +16,6 @@ x-view: report
 x-must:
   - {harm: lost, count: 880..960, from: 14..16, to: 60..63, setting: producer.acks=1}
   - {harm: lost, rule: harm.unflushed, from: 75..110, to: 109..111}
-  - {text: "15–6"}
-  - {text: "lost acknowledged at 10"}
+  - {harm: lost, rule: kafka.leader-alone}
+  - {harm: lost, rule: kafka.deposed-leader}
   - {text: "; reads lagged for"}
