@@ -293,8 +293,8 @@ func checkComplete(t *testing.T, runs []observation, file *result.File) {
 	}
 }
 
-// squeeze removes all spaces, because Chinese lines break anywhere.
-func squeeze(text string) string { return strings.Join(strings.Fields(text), "") }
+// squeeze removes all spaces, because Chinese lines break anywhere, and the capital with which a line begins.
+func squeeze(text string) string { return strings.ToLower(strings.Join(strings.Fields(text), "")) }
 
 // addCauses adds the reasons of each notable harm of the run, by the name of the harm. A report explains a harm with
 // one seed, which may be any of the runs.

@@ -203,7 +203,7 @@ func (s *share) wordStorage() (text result.Text) {
 	return text
 }
 
-// isPartOfWaits reports whether most messages failed, got a weak acknowledgement or stayed unread during the waits, or for their reasons.
+// isPartOfWaits reports whether most messages failed, got a weak acknowledgement or stayed unread during the told waits, or for their reasons.
 func (c *composer) isPartOfWaits(f finding, shares []*share) bool {
 	if f.Harm != result.HarmFailed && f.Harm != result.HarmWeak && f.Harm != result.HarmWaiting {
 		return false
@@ -212,7 +212,7 @@ func (c *composer) isPartOfWaits(f finding, shares []*share) bool {
 	var during, alike int64
 	for _, in := range c.incidents {
 		switch {
-		case f.Run != c.Chosen:
+		case f.Run != c.Chosen || !slices.ContainsFunc(c.waits, func(w *wait) bool { return w.isPartOf(in) }):
 		case f.Harm == result.HarmFailed && (!isSlow(in) || in.Failed > in.Messages/2):
 			during += in.Failed
 		case f.Harm == result.HarmWeak:

@@ -11,27 +11,28 @@ import (
 
 // This file words the heading: whether messages were lost, and then the downtime of the table. A worse seed gets the same words.
 
-// undelivered are the harms that a heading counts.
-var undelivered = []result.HarmKind{
-	result.HarmLost, impact.Expired, result.HarmSkipped, result.HarmCorrupted, result.HarmPhantom, result.HarmDiscarded, result.HarmWaiting,
-}
+// losses are the harms with which a heading begins.
+var losses = []result.HarmKind{result.HarmLost, impact.Expired, result.HarmSkipped, result.HarmCorrupted, result.HarmPhantom, result.HarmDiscarded}
 
 const unrecovered i18n.Msg = "%s did not recover"
 
 // wordHeading counts the losses of the chosen run. A kind that only other seeds have is counted for the worst of them.
 func (c *composer) wordHeading() result.Text {
-	var elsewhere result.Text
-	for _, kind := range undelivered {
+	var own, elsewhere result.Text
+	for _, kind := range losses {
 		worst := impact.FigureOf(kind).FindWorst(c.Runs)
-		if n := impact.Count(worst, kind); n > 0 && impact.Count(c.Chosen, kind) == 0 {
-			elsewhere = i18n.Chain(comma, elsewhere, i18n.Textf("%s with %s", wordHarm(worst, kind, n), wordSeed(worst)))
+		if n := impact.Count(c.Chosen, kind); n > 0 {
+			own = i18n.Chain(comma, own, wordHarm(c.Chosen, kind, n))
+		} else if most := impact.Count(worst, kind); most > 0 {
+			elsewhere = i18n.Chain(comma, elsewhere, i18n.Textf("%s with %s", wordHarm(worst, kind, most), wordSeed(worst)))
 		}
 	}
 
-	losses := cmp.Or(i18n.Chain(semicolon, wordLosses(c.Chosen), elsewhere), c.wordNoLoss())
-	heading := i18n.Chain(semicolon, losses, c.wordDowntime(c.Chosen))
-	if n := impact.Count(c.Chosen, result.HarmWeak); n > 0 {
-		heading = i18n.Chain(semicolon, heading, wordHarm(c.Chosen, result.HarmWeak, n))
+	heading := i18n.Chain(semicolon, cmp.Or(i18n.Chain(semicolon, own, elsewhere), c.wordNoLoss()), c.wordDowntime(c.Chosen))
+	for _, kind := range []result.HarmKind{result.HarmWaiting, result.HarmWeak} {
+		if n := impact.Count(c.Chosen, kind); n > 0 {
+			heading = i18n.Chain(semicolon, heading, wordHarm(c.Chosen, kind, n))
+		}
 	}
 	if c.NameSeeds {
 		return i18n.Textf(brackets, heading, wordSeed(c.Chosen))
@@ -39,19 +40,10 @@ func (c *composer) wordHeading() result.Text {
 	return heading
 }
 
-func wordLosses(r *result.Result) (text result.Text) {
-	for _, kind := range undelivered {
-		if n := impact.Count(r, kind); n > 0 {
-			text = i18n.Chain(comma, text, wordHarm(r, kind, n))
-		}
-	}
-	return text
-}
-
 // harmlessReleases are the reasons for which an undelivered message is still there, or was never meant to arrive.
 var harmlessReleases = []string{"filtered", "compacted", "dead-lettered", "aborted"}
 
-// wordNoLoss is for a system whose seeds have none of the counted harms. Messages can be missing all the same.
+// wordNoLoss is for a system whose seeds have none of the losses. Messages can be missing all the same.
 func (c *composer) wordNoLoss() result.Text {
 	r := c.Chosen
 	_, isMeasured := r.Metrics["lost"]
@@ -173,7 +165,7 @@ func isClearlyWorse(a, b result.Number) bool { return a > b+b/2 }
 // tellWorseSeeds adds a line for the seed with most of each loss, and for that with the longest downtime, if they are clearly worse.
 func (c *composer) tellWorseSeeds() {
 	worse := map[*result.Result]result.Text{}
-	for _, kind := range undelivered {
+	for _, kind := range losses {
 		worst := impact.FigureOf(kind).FindWorst(c.Runs)
 		if own, most := impact.Count(c.Chosen, kind), impact.Count(worst, kind); own > 0 && isClearlyWorse(result.Int(most), result.Int(own)) {
 			worse[worst] = i18n.Chain(comma, worse[worst], wordHarm(worst, kind, most))

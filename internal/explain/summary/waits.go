@@ -124,6 +124,10 @@ func (w *wait) has(side result.Side) bool {
 	return slices.ContainsFunc(w.pieces, func(p piece) bool { return p.incident.Side == side })
 }
 
+func (w *wait) isPartOf(in *result.Incident) bool {
+	return slices.ContainsFunc(w.pieces, func(p piece) bool { return p.incident == in })
+}
+
 // listWaits returns the waits of some incidents, the longest first. An incident without reasons is one wait.
 func listWaits(incidents ...*result.Incident) []*wait {
 	var pieces []piece
@@ -161,10 +165,7 @@ func (c *composer) tellWaits(findings []finding) {
 
 	all := listWaits(c.incidents...)
 	for _, f := range findings {
-		i := slices.IndexFunc(all, func(w *wait) bool {
-			return slices.ContainsFunc(w.pieces, func(p piece) bool { return p.incident == f.incident })
-		})
-		if i >= 0 {
+		if i := slices.IndexFunc(all, func(w *wait) bool { return w.isPartOf(f.incident) }); i >= 0 {
 			c.waits = sliceutil.AppendNew(c.waits, all[i])
 		}
 	}

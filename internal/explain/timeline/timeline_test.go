@@ -26,7 +26,7 @@ func view(t *testing.T, system string) *runview.Run {
 	sc, problems := scenarios.Load("t.yaml", []byte("name: t\nduration: 60s\nworkload: {producerRate: 50}\nsystems:\n  "+system))
 	require.Empty(t, problems)
 	sys := sc.Systems[0]
-	run := &runview.Run{Model: sys.Model, Settings: sys.Set, Streams: sys.Streams, Duration: 60 * s, Ended: 70 * s}
+	run := &runview.Run{Model: sys.Model, Settings: sys.Set, Streams: sys.Streams, Duration: 60 * s, Ended: 70 * s, Assigned: len(sys.Assignment) > 0}
 	hosts := map[string][]string{
 		"kafka": {"broker-1", "broker-2", "broker-3"}, "rabbitmq": {"n1", "n2", "n3"}, "rocketmq": {"broker-a-0", "broker-a-1"},
 	}[sys.Model]
