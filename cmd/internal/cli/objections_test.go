@@ -56,16 +56,20 @@ func plantOutage(side result.Side) func(*result.Result) {
 const inTableOfLosses = `never arrive\?.* 2 `
 
 var plantedHarms = map[result.ObjectionKind]plantedHarm{
-	"lost":      {plantMessages(result.Harm{Kind: result.HarmLost}), `messages lost|` + inTableOfLosses},
-	"expired":   {plantMessages(result.Harm{Kind: result.HarmLost, Cause: "retention", By: "retention.ms=1"}), `messages expired or deleted|` + inTableOfLosses},
-	"skipped":   {plantMessages(result.Harm{Kind: result.HarmSkipped}), `messages skipped|` + inTableOfLosses},
-	"corrupted": {plantMessages(result.Harm{Kind: result.HarmCorrupted}), `messages corrupted`},
-	"phantom":   {plantMessages(result.Harm{Kind: result.HarmPhantom}), `messages delivered although rejected`},
-	"discarded": {plantMessages(result.Harm{Kind: result.HarmDiscarded}), `messages lost after delivery|lost after\D* 0–2`},
-	"waiting":   {plantMessages(result.Harm{Kind: result.HarmWaiting}), `messages still unread|unread\D* 0–2`},
+	"lost":      {plantMessages(result.Harm{Kind: result.HarmLost}), `messages (were )?lost|` + inTableOfLosses},
+	"skipped":   {plantMessages(result.Harm{Kind: result.HarmSkipped}), `messages (were )?skipped|` + inTableOfLosses},
+	"corrupted": {plantMessages(result.Harm{Kind: result.HarmCorrupted}), `messages (were )?corrupted`},
+	"phantom":   {plantMessages(result.Harm{Kind: result.HarmPhantom}), `messages delivered although rejected|rejected messages were delivered`},
+	"discarded": {plantMessages(result.Harm{Kind: result.HarmDiscarded}), `messages (were )?lost after delivery|lost after\D* 0–2`},
+	"waiting":   {plantMessages(result.Harm{Kind: result.HarmWaiting}), `messages (were )?still unread|unread\D* 0–2`},
 
-	"writes-unrecovered": {plantOutage(result.WriteSide), `(?i)(writes|, and) had not recovered at the end`},
-	"reads-unrecovered":  {plantOutage(result.ReadSide), `(?i)(reads|, and) had not recovered at the end`},
+	"expired": {
+		plantMessages(result.Harm{Kind: result.HarmLost, Cause: "retention", By: "retention.ms=1"}),
+		`messages (expired or deleted|were dropped)|` + inTableOfLosses,
+	},
+
+	"writes-unrecovered": {plantOutage(result.WriteSide), `(?i)(writes|, and) (had not recovered at the end|did not (fully )?recover)`},
+	"reads-unrecovered":  {plantOutage(result.ReadSide), `(?i)(reads|, and) (had not recovered at the end|did not (fully )?recover)`},
 	"stuck":              {func(r *result.Result) { r.Stuck = "it stays split" }, `cluster did not fully recover`},
 	"exited": {func(r *result.Result) {
 		r.Exits = []result.Exit{{Host: "broker-1", Times: 1, Text: result.Text{En: "broker-1 exited on its own at 1 s"}}}
