@@ -90,7 +90,8 @@ func TestACellIsTheRangeOverAllSeeds(t *testing.T) {
 }
 
 func TestALossDoesNotHideTheOutage(t *testing.T) {
-	require.Regexp(t, `7 messages were lost with --seed 2; writes were down for 25 s.*7 messages were lost`, screenOf(t, withSeeds(draw{writes: 25}, draw{writes: 25, lost: 7})))
+	require.Regexp(t, `7 messages were lost with --seed 2; writes were down for 25 s.*7 messages were lost`,
+		screenOf(t, withSeeds(draw{writes: 25}, draw{writes: 25, lost: 7})))
 }
 
 func TestNoLossIsClaimedOnlyIfItWasChecked(t *testing.T) {

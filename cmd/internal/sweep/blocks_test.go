@@ -28,7 +28,8 @@ var (
 	printedHarm   = regexp.MustCompile(`(?m)^- [^:]*: [\d,]+ (?:(?:rejected )?messages? (?:was|were)|sends? failed).*$`)
 	printedLength = regexp.MustCompile(`(?:more waits? took|more times, for) ([\d.]+) s`)
 	printedFix    = regexp.MustCompile(`(?m)^- (?:Fix|Plan): .*→.*$`)
-	printedLoss   = regexp.MustCompile(`(?m)^- (.*)[\d,]+ (?:rejected )?messages? (?:was|were) (lost after delivery|lost|dropped|skipped|corrupted|delivered)( \(|: )`)
+	printedLoss   = regexp.MustCompile(`(?m)^- (.*)[\d,]+ (?:rejected )?messages? (?:was|were) ` +
+		`(lost after delivery|lost|dropped|skipped|corrupted|delivered)( \(|: )`)
 	lossInHeading = regexp.MustCompile(`(?m)^\*\*[^*]+\*\*: .*\d messages? (was|were) (lost|dropped|skipped|corrupted)`)
 	triedChange   = regexp.MustCompile(`--what-if (?:'([^']+)'|(\S+))`)
 	printedTime   = regexp.MustCompile(`([\d.]+)(\+?) s`)

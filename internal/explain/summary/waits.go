@@ -244,11 +244,11 @@ func (c *composer) tellOtherWait(f finding) {
 	c.toldSeeds = append(c.toldSeeds, f.Run.Seed)
 }
 
-// hasTold reports whether a line has a wait with the rule of a reason.
+// hasTold reports whether a line has a wait with the rules of a reason.
 func (c *composer) hasTold(why *result.Reason) bool {
 	return slices.ContainsFunc(c.waits, func(w *wait) bool {
 		told := &w.pieces[0]
-		return told.Text == why.Text || (why.Rule != "" && told.Rule == why.Rule)
+		return told.Text == why.Text || (why.Rule != "" && told.Rule == why.Rule && told.Because == why.Because)
 	})
 }
 

@@ -106,7 +106,6 @@ const (
 	comma     i18n.Msg = "%s, %s"
 	semicolon i18n.Msg = "%s; %s"
 	brackets  i18n.Msg = "%s (%s)"
-	withSeed  i18n.Msg = "with %s, %s"
 )
 
 // FormatSeconds has a decimal only below ten seconds: "0.6", "48".

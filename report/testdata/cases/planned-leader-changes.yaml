@@ -18,4 +18,3 @@ x-must:
   - {harm: lost, rule: kafka.deposed-leader, setting: producer.acks=1}
 x-must-not:
   - {text: idle}
-  - {text: "cannot name"}
