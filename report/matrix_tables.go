@@ -62,6 +62,9 @@ func (t *table) askQuestion(m *Matrix, part MatrixTable) (question, hint string)
 
 // hitsSomeLonger reports whether some clients were down for clearly longer than all of them.
 func hitsSomeLonger(d impact.Downtime) bool {
+	if open := max(d.OpenWrites, d.OpenReads); open > impact.None {
+		return open == impact.Some
+	}
 	if d.IsStuck() {
 		return max(d.Writes, d.Reads) == impact.Some
 	}

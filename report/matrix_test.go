@@ -164,10 +164,14 @@ func TestBothFiguresOfAnOutage(t *testing.T) {
 	open, stuck := lasting(50, 250), lasting(200, 600)
 	open.StoppedAtEnd, open.Longest.Open, stuck.StoppedAtEnd, stuck.Writes = true, true, true, impact.Some
 
+	mixed := lasting(400, 600) // all producers waited for the repair, and some consumers never returned
+	mixed.Writes, mixed.Reads = impact.All, impact.Some
+	mixed.OpenReads = impact.Some
+
 	words := newTable(io.Discard, &result.File{}, Options{}, unlimited)
 	for want, d := range map[string]impact.Downtime{
 		"9 / 30 s": lasting(92, 301), "0 / 3 s": lasting(2, 29), "4 s": lasting(38, 44), "10 s": lasting(94, 96),
-		"over 5 s / over 25 s": open, "over 20 s / writes: until repair": stuck,
+		"over 5 s / over 25 s": open, "over 20 s / writes: until repair": stuck, "40 s / reads: did not recover": mixed,
 	} {
 		require.Equal(t, want, words.wordOutage(d))
 	}

@@ -23,7 +23,7 @@ const MaxFollowed = 20
 var ErrNoLoss = i18n.Errorf("no message was lost")
 
 // ErrNoHarm is wrapped by the error of Follow if it is asked for a harmed message and the run has neither one nor an outage.
-var ErrNoHarm = i18n.Errorf("no message was lost, lost after delivery, skipped, rejected, duplicated or reordered")
+var ErrNoHarm = i18n.Errorf("no message was lost, skipped, rejected, duplicated or reordered")
 
 // Follow runs and judges a system, and records in a repetition what happens to the selected messages, request by request.
 // A selection that finds no message is an *InputError.
