@@ -6,6 +6,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -89,7 +90,7 @@ func newFigure(situation string, label i18n.Text, metric string, was, is *result
 // classify gives a row the class of the problem that it shows, if there is one.
 func (p *clusterPair) classify(f *Figure) {
 	for _, problem := range p.Audited {
-		if !p.has(problem) || problem.metric != f.Metric || !slices.Contains(problem.Failures, f.Situation) {
+		if !p.has(problem) || cmp.Or(successors[problem.metric], problem.metric) != f.Metric || !slices.Contains(problem.Failures, f.Situation) {
 			continue
 		}
 
@@ -130,6 +131,32 @@ func (p *clusterPair) listRates() (list []Figure) {
 	return list
 }
 
+// runMetrics name the loss and the two downtimes of a report's table.
+var runMetrics = []string{"lost", "write_downtime", readDowntime}
+
+const readDowntime = "delivery_downtime"
+
+// selectSide returns the downtime that one of runMetrics names.
+func selectSide(d result.Downtime, metric string) result.Number {
+	if metric == readDowntime {
+		return d.Reads
+	}
+	return d.Writes
+}
+
+// measure returns one of runMetrics on each valid seed, as a report measures it.
+func (s sample) measure(metric string) series {
+	all := seriesOf(s.valid(), metric, "")
+	for _, chosen := range s.results {
+		for _, r := range chosen.WithOtherSeeds() {
+			if i := slices.Index(all.seeds, r.Seed); i >= 0 && figureOf(metric).kind == outage {
+				all.values[i] = selectSide(impact.MeasureSides(r), metric)
+			}
+		}
+	}
+	return all
+}
+
 // listRuns returns the loss and the downtime in the scenario's own runs, and any other figure of theirs that has clearly moved.
 func (p *clusterPair) listRuns() (list []Figure) {
 	clear := slices.Concat(p.shown(Regression, false), p.shown(Waived, false), p.shown(Improvement, false), p.shown(Cost, false))
@@ -144,15 +171,15 @@ func (p *clusterPair) listRuns() (list []Figure) {
 		for i := range p.Rows {
 			r := &p.Rows[i]
 			isClear := slices.ContainsFunc(clear, func(o Row) bool { return r.sameSystem(o) && o.Metric == r.Metric })
-			isMain := slices.Contains(auditrecord.FailureMetrics, r.Metric) && r.Class != Within
+			isMain := slices.Contains(runMetrics, r.Metric) && r.Class != Within
 			if r.Scenario == first.Scenario && r.System == first.System && (isClear || isMain) {
 				r.tabulated = true
 				own = append(own, Figure{Situation: situation, Label: label, Metric: r.Metric, Base: &r.Base, New: &r.New, Percent: r.Percent, Class: r.Class, row: r})
 			}
 		}
 
-		for _, metric := range auditrecord.FailureMetrics {
-			was, is := seriesOf(s.base.valid(), metric, ""), seriesOf(s.now.valid(), metric, "")
+		for _, metric := range runMetrics {
+			was, is := s.base.measure(metric), s.now.measure(metric)
 			if len(was.values) > 0 && len(is.values) > 0 && !slices.ContainsFunc(own, func(f Figure) bool { return f.Metric == metric }) {
 				own = append(own, newFigure(situation, label, metric, new(was.mean()), new(is.mean()), chooseNoise(metric)))
 			}
@@ -174,7 +201,7 @@ func (p *clusterPair) listFailures() (list []Figure) {
 	}
 
 	for _, e := range events {
-		for _, metric := range auditrecord.FailureMetrics {
+		for _, metric := range runMetrics {
 			f := newFigure(e.ID, e.Text, metric, p.base.measure(e.ID, metric), p.now.measure(e.ID, metric), chooseNoise(metric))
 			isHarmless := (f.Base == nil || f.New == nil) && *cmp.Or(f.Base, f.New, new(result.Number)) == 0
 			p.classify(&f)
@@ -186,16 +213,20 @@ func (p *clusterPair) listFailures() (list []Figure) {
 	return list
 }
 
-// measure returns a figure of a failure for the topic that suffers most; nil if there is no cluster, or no such run.
+// measure returns one of runMetrics for a failure; nil if there is no cluster, or no such run.
+// The loss is that of the topic that suffers most.
 func (c *auditedCluster) measure(failure, metric string) *result.Number {
 	if c == nil || c.findEvent(failure).ID == "" || !c.findEvent(failure).Unplayed.IsZero() {
 		return nil
 	}
+	if figureOf(metric).kind == outage {
+		return new(selectSide(c.findEvent(failure).Downtime, metric))
+	}
 
 	var worst result.Number
 	for _, e := range c.Record.Effects {
-		if e.Failure == failure && e.Symptom.Metric() == metric && !e.Rare && e.Size.Cmp(worst) > 0 {
-			worst = e.Size
+		if e.Failure == failure && e.Symptom.Metric() == metric {
+			worst = max(worst, e.Size)
 		}
 	}
 	return &worst

@@ -89,7 +89,7 @@ func layOut(figures []Figure, lang string, signs map[Class]string, escape func(s
 	}
 	for _, f := range figures {
 		was, is := f.wordValues()
-		t.Rows = append(t.Rows, layout.Row(signs[f.Class], escape(f.Label.In(lang)), escape(f.wordMetric().In(lang)),
+		t.Rows = append(t.Rows, layout.Row(signs[f.Class], escape(f.Label.In(lang)), escape(Row{Metric: f.Metric}.name().In(lang)),
 			breakBeforeRange(was, lang), breakBeforeRange(is, lang), layout.Keep(f.wordChange().In(lang)), escape(f.wordNote().In(lang))))
 	}
 
@@ -110,13 +110,6 @@ func layOut(figures []Figure, lang string, signs map[Class]string, escape func(s
 //mqsim:typography it only chooses where a cell breaks
 func breakBeforeRange(value i18n.Text, lang string) string {
 	return layout.Keep(strings.NewReplacer(" (", "\n(", "（", "\n（").Replace(value.In(lang)))
-}
-
-func (f Figure) wordMetric() i18n.Text {
-	if f.Metric == sustainable && f.row == nil {
-		return i18n.T("sustainable rate")
-	}
-	return Row{Metric: f.Metric}.name()
 }
 
 func (f Figure) wordValues() (was, is i18n.Text) {

@@ -331,11 +331,11 @@ func wordEffect(e auditrecord.Effect) i18n.Text {
 	case e.Symptom.IsLoss():
 		return i18n.T("messages are lost")
 	case e.Size.IsNever() && e.Symptom == auditrecord.Writes:
-		return i18n.T("writes stay down")
+		return i18n.T("writes are down until repair")
 	case e.Size.IsNever():
-		return i18n.T("reads stay down")
+		return i18n.T("reads are down until repair")
 	case e.Symptom == auditrecord.Writes:
 		return i18n.Textf("writes are down for %s s", e.Size.Fixed(0))
 	}
-	return i18n.Textf("reads are down for %s s", e.Size.Fixed(0))
+	return i18n.Textf("messages wait for their consumers for %s s", e.Size.Fixed(0))
 }

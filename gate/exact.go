@@ -38,7 +38,7 @@ func runDifferences(base, now *result.Result) (found []i18n.Text) {
 		found = append(found, i18n.Textf("%s became %s", was, is))
 	}
 	if base.Objections != nil && now.Objections != nil && !slices.Equal(impact.ListKinds(base), impact.ListKinds(now)) {
-		found = append(found, i18n.T("the objections changed"))
+		found = append(found, i18n.T("the problems changed"))
 	}
 	names := changedMetrics(base.Metrics, now.Metrics)
 	for _, name := range names[:min(len(names), listedMetrics)] {

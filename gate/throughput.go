@@ -49,7 +49,7 @@ func (p *clusterPair) compareThroughput(budget Budget) {
 	switch {
 	case isExplained && !sustains(t.New):
 	case !t.Unmeasured.IsZero():
-		p.decline(p.name, notAudited, nil, i18n.Textf("the sustainable rate could not be measured: %s", t.Unmeasured), p.name.exemption(sustainable))
+		p.decline(p.name, notAudited, nil, i18n.Textf("the sustainable throughput could not be measured: %s", t.Unmeasured), p.name.exemption(sustainable))
 	case t.Base == nil || t.New == nil:
 	case !sustains(t.Base) && !sustains(t.New):
 		p.decline(p.name, InvalidRuns, nil, i18n.Textf("neither side sustains any rate: %s", t.New.States[0].Limit))
@@ -142,7 +142,7 @@ func (p *clusterPair) reportFall(keys []Difference, budget Budget) {
 	}
 
 	before, after := was.States[fallen[0]].Value, is.States[fallen[0]].Value
-	why := i18n.Textf("the sustainable rate falls by %s %%, and the budget is %s", rounded(-float(changeOf(before, after)), 2), wordBudget(budget))
+	why := i18n.Textf("the sustainable throughput falls by %s %%, and the budget is %s", rounded(-float(changeOf(before, after)), 2), wordBudget(budget))
 	if p.cost.Without != nil {
 		why = i18n.Textf("apart from the cost of %s, %s", i18n.Names(p.cost.Settings), why)
 	}

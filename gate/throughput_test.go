@@ -26,8 +26,8 @@ func TestVerdictsOnRates(t *testing.T) {
 		"a higher load":               {was: rates(80, 200, 90), is: rates(100, 200, 90), want: overload, isFinal: true},
 		"a small fall to the load":    {was: rates(100, 200, 110), is: rates(100, 200, 100)},
 		"an overload on both sides":   {was: rates(100, 200, 95), is: rates(100, 200, 90)},
-		"an outage":                   {was: rates(100, 200, 110), is: rates(100, 200, 0), want: "with a broker down, the sustainable rate falls by 100 %"},
-		"beside an old defect":        {was: rates(0, 200, 110), is: rates(0, 0, 0), hasDefect: true, want: "the sustainable rate falls by 100 %"},
+		"an outage":                   {was: rates(100, 200, 110), is: rates(100, 200, 0), want: "with a broker down, the sustainable throughput falls by 100 %"},
+		"beside an old defect":        {was: rates(0, 200, 110), is: rates(0, 0, 0), hasDefect: true, want: "the sustainable throughput falls by 100 %"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			cluster := auditedCluster{Name: "shop", Model: "kafka", Record: &auditrecord.Record{}}

@@ -23,7 +23,7 @@ func WriteWhatIf(w io.Writer, f *result.WhatIf, format string, o Options) error 
 		if pair.Before == result.Invalid || pair.After == result.Invalid {
 			p.line("  ", st.paint(loud, l.say("One of the runs is INVALID, so the comparison proves nothing.")))
 		}
-		changes(p, st, pair.Changes, o)
+		changes(p, st, pair, o)
 		if len(pair.Failed) > 0 {
 			p.line("  ", l.say("These expectations describe the original settings and no longer hold:"))
 		}
@@ -69,38 +69,47 @@ var aspects = []struct {
 	title   i18n.Msg
 	metrics []string
 }{
-	{"availability", []string{"writes_stopped", "deliveries_stopped", "write_downtime", "read_downtime", "write_degraded", "read_degraded", "read_lagging",
-		"write_served", "read_served", "split_brain"}},
+	{"availability", []string{"write_degraded", "read_degraded", "read_lagging", "write_served", "read_served", "split_brain"}},
 	{"messages", []string{"acked", "lost", "stranded", "skipped", "failed_sends", "weak_acks", "duplicates", "reordered",
 		"phantom", "corrupted", "violations", "rpo"}},
 	{"latency", []string{"p50", "p99", "e2e_p50", "e2e_p99"}},
 	{"rates and bytes", []string{"kept_throughput", "throughput", "delivered_rate", "network_bytes", "amplification", "disk_bytes", "fsyncs"}},
 }
 
-// changes prints the metrics that differ by aspect: before, after, and whether that is better.
-func changes(p page, st style, all []result.Change, o Options) {
+// changes prints the downtime and the metrics that differ, by aspect: before, after, and whether that is better.
+func changes(p page, st style, pair result.WhatIfPair, o Options) {
 	var rows [][]cell
+	var lastTitle i18n.Msg
 	l := languageOf(o.Lang)
-	left := slices.Clone(all)
+	addRow := func(title i18n.Msg, name string, c result.Change) {
+		head := ""
+		if title != lastTitle {
+			head, lastTitle = unbroken(title.In(o.Lang)), title
+		}
+		word, colour := "", plain
+		switch d := c.After.Cmp(c.Before) * c.Better; {
+		case d > 0:
+			word, colour = l.say("better"), good
+		case d < 0:
+			word, colour = l.say("worse"), bad
+		}
+		rows = append(rows, []cell{{head, faint}, {text: name}, {text: valueIn(o.Lang, c.Metric, c.Before)}, {text: valueIn(o.Lang, c.Metric, c.After)}, {word, colour}})
+	}
+	addDowntime := func(name string, before, after result.Number) {
+		if c := (result.Change{Metric: "write_downtime", Before: before, After: after, Better: -1}); tells(c) { // the metric only gives the unit
+			addRow(aspects[0].title, unbroken(name), c)
+		}
+	}
+	addDowntime(l.say("write downtime"), pair.DowntimeBefore.Writes, pair.DowntimeAfter.Writes)
+	addDowntime(l.say("read downtime"), pair.DowntimeBefore.Reads, pair.DowntimeAfter.Reads)
+
+	left := slices.Clone(pair.Changes)
 	put := func(title i18n.Msg, wanted func(result.Change) bool) {
-		first := true
-		for _, c := range all {
-			if !wanted(c) {
-				continue
+		for _, c := range pair.Changes {
+			if wanted(c) {
+				left = slices.DeleteFunc(left, func(o result.Change) bool { return o.Metric == c.Metric })
+				addRow(title, c.Metric, c)
 			}
-			left = slices.DeleteFunc(left, func(o result.Change) bool { return o.Metric == c.Metric })
-			head := ""
-			if first {
-				head, first = unbroken(title.In(o.Lang)), false
-			}
-			word, colour := "", plain
-			switch d := c.After.Cmp(c.Before) * c.Better; {
-			case d > 0:
-				word, colour = l.say("better"), good
-			case d < 0:
-				word, colour = l.say("worse"), bad
-			}
-			rows = append(rows, []cell{{head, faint}, {text: c.Metric}, {text: valueIn(o.Lang, c.Metric, c.Before)}, {text: valueIn(o.Lang, c.Metric, c.After)}, {word, colour}})
 		}
 	}
 	for _, a := range aspects {

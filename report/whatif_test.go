@@ -27,6 +27,7 @@ func TestBiographyAndWhatIfGolden(t *testing.T) {
 	}
 	what := &result.WhatIf{Schema: result.WhatIfSchema, Version: "0.0.1", Scenario: "primary-crash", Change: []string{"kafka.producer.acks=1"}, Pairs: []result.WhatIfPair{
 		{System: "kafka", Seed: 42, Before: result.Pass, After: result.Fail, Changes: changes,
+			DowntimeBefore: result.Downtime{Writes: ms(16_060), Reads: ms(16_500)}, DowntimeAfter: result.Downtime{Writes: ms(16_027), Reads: ms(6500)},
 			FirstEvent: &result.Parting{Before: event(ms(27_754), "broker-1", "session-expired", "session 0x28"), After: event(ms(17_754), "broker-1", "session-expired", "session 0x28")}},
 		{System: "kafka", Seed: 43, Before: result.Pass, After: result.Pass, Changes: []result.Change{},
 			FirstEvent: &result.Parting{After: event(ms(27_770), "broker-2", "hw-stalled", "t0-0: ISR 2,3 is smaller than min.insync.replicas")}},

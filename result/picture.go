@@ -24,6 +24,8 @@ type Picture struct {
 	Sequences []*Sequence `json:"sequences,omitempty"`
 	// Block tells the run as a report does; it is absent if nothing notable happened.
 	Block *Block `json:"block,omitempty"`
+	// Downtime has the figures of a report's table.
+	Downtime Downtime `json:"downtime,omitzero"`
 	// AllClear says that the run is valid and has no Objections.
 	AllClear bool `json:"all_clear,omitempty"`
 }

@@ -23,6 +23,9 @@ type WhatIfPair struct {
 	// FirstEvent is where the runs part; absent if every event is equal.
 	FirstEvent *Parting `json:"first_event,omitempty"`
 	Changes    []Change `json:"changes"`
+	// DowntimeBefore and DowntimeAfter are the figures of a report's table.
+	DowntimeBefore Downtime `json:"downtime_before,omitzero"`
+	DowntimeAfter  Downtime `json:"downtime_after,omitzero"`
 }
 
 // Parting is the first event at which two runs differ; one side is absent if only the other goes on.

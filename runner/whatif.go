@@ -8,6 +8,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/credential"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
@@ -106,6 +107,7 @@ func compareRuns(how manner, a, b job) (*result.WhatIfPair, error) {
 		}
 	}
 	pair.FirstEvent = parting(x, y)
+	pair.DowntimeBefore, pair.DowntimeAfter = impact.MeasureSides(first.res), impact.MeasureSides(second.res)
 	names := maps.Clone(first.res.Metrics)
 	maps.Copy(names, second.res.Metrics) // a cause of losses may appear on one side only: there it is 0
 	for _, name := range names.Names() {

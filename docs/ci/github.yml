@@ -1,4 +1,4 @@
-# A complete GitHub Actions workflow. A pull request gets a verdict and a table of loss, downtime and sustainable rate, and fails if it
+# A complete GitHub Actions workflow. A pull request gets a verdict and a table of loss, downtime and sustainable throughput, and fails if it
 # makes a cluster worse. Each commit of main is added to a history. Copy it to .github/workflows/mqsim.yml.
 name: mqsim
 on:

@@ -1,4 +1,4 @@
-# A complete GitLab job. A merge request gets a verdict and a table of loss, downtime and sustainable rate, and fails if it makes a
+# A complete GitLab job. A merge request gets a verdict and a table of loss, downtime and sustainable throughput, and fails if it makes a
 # cluster worse. On the default branch, the job keeps all figures as artifacts. Include it in .gitlab-ci.yml.
 mqsim:
   image: golang:1.26

@@ -125,8 +125,12 @@ type Finding struct {
 // Event is one simulated failure. Writes and Reads are the longest downtime of any topic or queue in seconds; null if
 // it lasts until the host is back.
 type Event struct {
-	ID     string        `json:"id"`
-	Text   result.Text   `json:"text"`
+	ID   string      `json:"id"`
+	Text result.Text `json:"text"`
+	// Downtime is what mqsim run reports for the failure's runs, or null if it lasts until the repair. DowntimeAfter is the same with all fixes.
+	Downtime      result.Downtime `json:"downtime,omitzero"`
+	DowntimeAfter result.Downtime `json:"downtime_after,omitzero"`
+	// Writes and Reads decide the findings. They are for how long sends failed or messages waited before the repair.
 	Writes result.Number `json:"writes"`
 	Reads  result.Number `json:"reads"`
 	// Lost says that acknowledged messages are lost, are skipped or expire.
@@ -141,7 +145,7 @@ type Event struct {
 	Seeds int `json:"seeds,omitempty"`
 	// Found says that a finding is about the event.
 	Found bool `json:"found"`
-	// WritesAfter, ReadsAfter and LostAfter are the same figures with all fixes, and without any plan.
+	// WritesAfter, ReadsAfter and LostAfter are the same figures with all fixes, and without any migration.
 	WritesAfter result.Number `json:"writes_after"`
 	ReadsAfter  result.Number `json:"reads_after"`
 	LostAfter   bool          `json:"lost_after,omitempty"`

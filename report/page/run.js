@@ -97,6 +97,8 @@ export class Run {
     this.basic = !!label && picture.troubles.every(x => x.hosts.every(host => picture.clients.some(c => c.host === host)));
     this.system = label ? `${systemTitle(this.model, this.model)} ${result.config.set.version}` : timeline.find(m => m.kind === 'scene')?.text;
     this.live = live;
+    /** @type {{writes: number, reads: number}} the figures of the report, in seconds */
+    this.downtime = picture.downtime ?? {writes: 0, reads: 0};
     this.since = this.start = live ? result.window[0] : 0;
     this.loadEnd = result.window[1];
     // Playback continues into the drain for as long as the timeline does, up to twice the length of the load.
@@ -327,6 +329,7 @@ export class Run {
       if (o.scope === 'full') now = o;
       else part = o;
     }
+    if (t >= this.end && !this.live) longest = this.downtime.writes || longest; // an earlier release recorded no such figure
     const from = Math.max(now?.from ?? t, t - 1.5);
     const total = (/** @type {string} */ series, /** @type {number} */ at) => this.sums[series][Math.min(this.sums[series].length - 1, this.stepAt(at))];
     const recent = (/** @type {string} */ series) => total(series, t) - total(series, from);

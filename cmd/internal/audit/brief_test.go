@@ -77,7 +77,7 @@ func TestLossWithoutConfirms(t *testing.T) {
 	p := read(t, importer.Options{Nodes: 3}, "rabbitmq.conf\nheartbeat = 10", "application.properties\nspring.rabbitmq.publisher-confirm-type=none")
 	require.Equal(t, "messages that were sent without confirms are lost", problem{effect: effect{symptom: lost}}.sentence(p).En)
 	c := &auditrecord.Cluster{Unconfirmed: p.unconfirmed(), Findings: sample().Clusters[0].Findings,
-		Events: []auditrecord.Event{{Lost: true, WritesAfter: result.Int(20)}}}
+		Events: []auditrecord.Event{{Lost: true, DowntimeAfter: result.Downtime{Writes: result.Int(20)}}}}
 	table := failureGridOf(c, "en")
 	require.Equal(t, "unnoticed -> 20 s", table.Rows[0][1])
 	require.NotContains(t, fmt.Sprint(table.Legend), "lengthen")

@@ -25,10 +25,10 @@ type rule struct {
 
 // What a result rests on.
 const (
-	simulated i18n.Msg = "In a simulation of this configuration, a common failure loses messages, causes a long outage or does other harm."
+	simulated i18n.Msg = "In a simulation of this configuration, a common failure loses messages, causes long downtime or has another problem."
 	fromFiles i18n.Msg = "This follows from the files, without a simulated failure."
 	undecided i18n.Msg = "The real cluster may have problems that the audit does not show."
-	optional  i18n.Msg = "This is no finding, and it fails no gate."
+	optional  i18n.Msg = "This is no finding, and it fails no CI check."
 )
 
 // The IDs of the fix that adds replicas: to topics, or to the brokers' default.
@@ -80,7 +80,7 @@ var catalogue = []rule{
 	{"stuck", "The cluster does not fully recover", simulated, true},
 	{"exited", "A server exits on its own", simulated, true},
 	{"unflushed", "A broker acknowledges messages while its fsync fails", simulated, true},
-	{"discarded", "Messages are erased after consumption", simulated, true},
+	{"discarded", "Messages are lost after delivery", simulated, true},
 	{"corrupted", "Consumers receive corrupted messages", simulated, true},
 	{"phantom", "Messages are delivered although they were rejected", simulated, true},
 
@@ -95,7 +95,7 @@ func ruleOf(id string) rule {
 	if i := slices.IndexFunc(catalogue, func(r rule) bool { return r.id == id }); i >= 0 {
 		return catalogue[i]
 	}
-	return rule{id: id, summary: "A failure loses messages or causes a long outage", basis: simulated}
+	return rule{id: id, summary: "A failure loses messages or causes long downtime", basis: simulated}
 }
 
 // listOtherIDs returns the IDs that the mitigations of a model declare, apart from those of the catalogue.

@@ -24,7 +24,7 @@ func TestVerdictGivesAnAllClearOnlyWithoutFindingsAndDoubts(t *testing.T) {
 		e.Text = i18n.Raw("it fails")
 		return []auditrecord.Event{e}
 	}
-	const clear = "Nothing found: no simulated failure loses an acknowledged message or causes an outage of more than a minute."
+	const clear = "Nothing found: no simulated failure loses an acknowledged message or causes downtime of more than a minute."
 	for _, c := range []struct {
 		cluster     auditrecord.Cluster
 		level, text string
@@ -32,12 +32,14 @@ func TestVerdictGivesAnAllClearOnlyWithoutFindingsAndDoubts(t *testing.T) {
 		{auditrecord.Cluster{}, "clean", clear},
 		{auditrecord.Cluster{Ignored: []auditrecord.Item{{}}}, "clean", clear + " 1 check was ignored."},
 		{auditrecord.Cluster{Events: event(auditrecord.Event{Inherent: true, Lost: true})}, "clean",
-			clear + " This does not count the loss and the outage if it fails."},
-		{auditrecord.Cluster{Events: event(auditrecord.Event{LossOnly: true})}, "clean", clear + " This does not count the outage if it fails."},
-		{auditrecord.Cluster{Events: event(auditrecord.Event{Inherent: true, Reads: longOutage + 1})}, "clean",
-			clear + " This does not count the outage if it fails."},
-		{auditrecord.Cluster{Events: event(auditrecord.Event{Inherent: true, Reads: longOutage})}, "clean", clear},
+			clear + " This does not count the loss and the downtime if it fails."},
+		{auditrecord.Cluster{Events: event(auditrecord.Event{LossOnly: true})}, "clean", clear + " This does not count the downtime if it fails."},
+		{auditrecord.Cluster{Events: event(auditrecord.Event{Inherent: true, Downtime: result.Downtime{Reads: longOutage + 1}})}, "clean",
+			clear + " This does not count the downtime if it fails."},
+		{auditrecord.Cluster{Events: event(auditrecord.Event{Inherent: true, Downtime: result.Downtime{Reads: longOutage}})}, "clean", clear},
 		{auditrecord.Cluster{Events: event(auditrecord.Event{Lost: true, Reads: result.Never})}, "clean", clear},
+		{auditrecord.Cluster{Events: event(auditrecord.Event{Downtime: result.Downtime{Reads: longOutage + 1}})}, "clean",
+			clear + " This does not count the downtime if it fails."},
 		{auditrecord.Cluster{Events: event(auditrecord.Event{Unplayed: i18n.Raw("why")})}, "high", "No verdict: some failures could not be simulated."},
 		{auditrecord.Cluster{Reading: unread(auditrecord.Item{OverLimit: true})}, "high",
 			"No verdict: a part of the configuration exceeds a limit of mqsim and was left out."},
@@ -86,20 +88,21 @@ func TestVerdictOfEachGate(t *testing.T) {
 		cluster auditrecord.Cluster
 		fails   string // a letter for each gate that fails: findings, loss, outage, uncertain
 	}{
-		"broken without a failure": {finding(auditrecord.Finding{Healthy: true}), "flou"},
-		"loss":                     {finding(auditrecord.Finding{Loss: true}), "flou"},
-		"does not recover":         {finding(auditrecord.Finding{Severity: auditrecord.High, HasObjection: true}), "flou"},
-		"disk limit":               {finding(auditrecord.Finding{ID: diskLimit}), "fo"},
-		"probable fault":           {finding(auditrecord.Finding{Outage: result.Never}), "fu"},
-		"simulated outage":         {finding(auditrecord.Finding{Outage: result.Never, Failures: []string{"kill"}}), "f"},
-		"replica out of sync":      {finding(auditrecord.Finding{ID: outOfSyncID}), "f"},
-		"unread":                   {auditrecord.Cluster{Reading: auditrecord.Reading{Unread: []auditrecord.Item{{}}}}, "u"},
-		"over a limit":             {auditrecord.Cluster{Reading: auditrecord.Reading{Unread: []auditrecord.Item{{OverLimit: true}}}}, "flou"},
-		"long outage":              {event(auditrecord.Event{Reads: limit + 1}), "o"},
-		"outage at the limit":      {event(auditrecord.Event{Writes: limit}), ""},
-		"inherent outage":          {event(auditrecord.Event{Writes: result.Never, Inherent: true}), ""},
-		"necessary outage":         {event(auditrecord.Event{Writes: result.Never, LossOnly: true}), ""},
-		"not simulated":            {event(auditrecord.Event{Writes: result.Never, Unplayed: i18n.Raw("why")}), "flou"},
+		"broken without a failure":        {finding(auditrecord.Finding{Healthy: true}), "flou"},
+		"loss":                            {finding(auditrecord.Finding{Loss: true}), "flou"},
+		"does not recover":                {finding(auditrecord.Finding{Severity: auditrecord.High, HasObjection: true}), "flou"},
+		"disk limit":                      {finding(auditrecord.Finding{ID: diskLimit}), "fo"},
+		"probable fault":                  {finding(auditrecord.Finding{Outage: result.Never}), "fu"},
+		"simulated outage":                {finding(auditrecord.Finding{Outage: result.Never, Failures: []string{"kill"}}), "f"},
+		"replica out of sync":             {finding(auditrecord.Finding{ID: outOfSyncID}), "f"},
+		"unread":                          {auditrecord.Cluster{Reading: auditrecord.Reading{Unread: []auditrecord.Item{{}}}}, "u"},
+		"over a limit":                    {auditrecord.Cluster{Reading: auditrecord.Reading{Unread: []auditrecord.Item{{OverLimit: true}}}}, "flou"},
+		"long outage":                     {event(auditrecord.Event{Downtime: result.Downtime{Reads: limit + 1}}), "o"},
+		"sends that fail again and again": {event(auditrecord.Event{Writes: limit + 1}), "o"},
+		"outage at the limit":             {event(auditrecord.Event{Writes: limit, Downtime: result.Downtime{Writes: limit}}), ""},
+		"inherent outage":                 {event(auditrecord.Event{Writes: result.Never, Inherent: true}), ""},
+		"necessary outage":                {event(auditrecord.Event{Writes: result.Never, LossOnly: true}), ""},
+		"not simulated":                   {event(auditrecord.Event{Writes: result.Never, Unplayed: i18n.Raw("why")}), "flou"},
 	} {
 		fails := ""
 		for i, g := range gates {
@@ -114,7 +117,7 @@ func TestVerdictOfEachGate(t *testing.T) {
 		all, _ := junitOf(t, r)
 		require.Equal(t, strings.HasPrefix(fails, "f"), all.Failures+all.Errors > 0, "%s: JUnit agrees with the default gate", name)
 	}
-	require.Equal(t, "down until the failure is repaired", gates[2].excessOutage(&auditrecord.Event{Writes: result.Never}).En)
+	require.Equal(t, "down until the failure is repaired", gates[2].excessOutage(&auditrecord.Event{Downtime: result.Downtime{Writes: result.Never}}).En)
 }
 
 func suffering(effects map[symptom]result.Number) *outcome {

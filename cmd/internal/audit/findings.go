@@ -361,8 +361,10 @@ func (p problem) sentence(of *plan) result.Text {
 		return i18n.Textf("some writes fail %s", span)
 	case p.symptom == writes:
 		return i18n.Textf("writes are down %s", span)
-	case p.symptom == reads:
+	case p.symptom == reads && p.size.IsNever():
 		return i18n.Textf("reads are down %s", span)
+	case p.symptom == reads: // the downtime of reads also has the time in which nothing is written
+		return i18n.Textf("messages wait for their consumers %s", span)
 	case p.partial:
 		return i18n.Textf("consumers that start during the failure cannot read some queues %s", span)
 	}
@@ -422,6 +424,7 @@ func (s *study) events() (out []auditrecord.Event) {
 			ID: f.id, Text: f.text, Inherent: f.inherent, LossOnly: f.lossOnly, Planned: f.planned, Seeds: len(before.bySeed),
 			Writes: before.worst(writes), Reads: before.worst(reads, joins, unready), Lost: before.worst(lost, skipped, expired) > 0,
 			WritesAfter: after.worst(writes), ReadsAfter: after.worst(reads, joins, unready), LostAfter: after.worst(lost, skipped, expired) > 0,
+			Downtime: before.downtime, DowntimeAfter: after.downtime,
 			Expired: before.onlyExpired(), ExpiredAfter: after.onlyExpired(),
 			Unplayed: unplayed, Objections: strings.Join(before.listObjections(), " "),
 			Found: slices.ContainsFunc(before.sorted(), func(e effect) bool { return f.intolerable(e.symptom, before.effects[e]) }),

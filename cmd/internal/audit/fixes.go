@@ -78,8 +78,8 @@ func (s *study) withRestart(place result.Text) result.Text {
 		how = i18n.T("the restart stops service")
 	case i >= 0 && s.before[i].worst(lost, skipped) > 0:
 		how = i18n.T("stop the producers first, because a rolling restart of this cluster loses messages")
-	case i >= 0 && s.before[i].worst(writes, reads).Cmp(result.Int(1)) > 0:
-		how = i18n.Textf("%s, which interrupts some clients (%s)", how, duration(s.before[i].worst(writes, reads)))
+	case i >= 0 && findLongest(s.before[i].downtime).Cmp(result.Int(1)) > 0:
+		how = i18n.Textf("%s, which interrupts some clients (%s)", how, duration(findLongest(s.before[i].downtime)))
 	}
 
 	parts := []result.Text{place, how}
@@ -107,14 +107,14 @@ func (s *study) afterwards(x *fix) result.Text {
 		parts = append(parts, i18n.T("producers and consumers work"))
 	}
 	if n, ok := left[writes]; ok && n == 0 {
-		parts = append(parts, i18n.T("these writes have no outage"))
+		parts = append(parts, i18n.T("these writes have no downtime"))
 	} else if ok {
 		parts = append(parts, i18n.Textf("these writes resume after %s", duration(n)))
 	}
 	if n, ok := left[reads]; ok && n == 0 {
-		parts = append(parts, i18n.T("these reads have no outage"))
+		parts = append(parts, i18n.T("no message waits for these consumers"))
 	} else if ok {
-		parts = append(parts, i18n.Textf("these reads resume after %s", duration(n)))
+		parts = append(parts, i18n.Textf("messages wait for these consumers for %s", duration(n)))
 	}
 	if i := slices.IndexFunc(s.unsolved, func(u problem) bool {
 		_, claimed := left[u.symptom]

@@ -71,11 +71,13 @@ func (g *Gate) rejectsUnread(item auditrecord.Item) bool { return g.Uncertain ||
 
 // excessOutage describes the downtime of an event if it fails the gate, and returns the zero Text otherwise.
 func (g *Gate) excessOutage(e *auditrecord.Event) result.Text {
-	switch longest := larger(e.Writes, e.Reads); {
-	case g.Outage == 0 || e.Inherent || e.LossOnly || !e.Unplayed.IsZero() || longest.Cmp(g.Outage) <= 0:
+	switch longest := findLongest(e.Downtime); {
+	case g.Outage == 0 || e.Inherent || e.LossOnly || !e.Unplayed.IsZero() || larger(longest, e.Writes).Cmp(g.Outage) <= 0:
 		return result.Text{}
 	case longest.IsNever():
 		return i18n.T("down until the failure is repaired")
+	case longest <= g.Outage: // sends that fail again and again are no downtime, but fail the gate too
+		return i18n.Textf("some writes fail %s", i18n.Textf("for %s", duration(e.Writes)))
 	default:
 		return i18n.Textf("down for %s s", longest.Fixed(1))
 	}

@@ -53,7 +53,7 @@ func (g *failureTable) unnoticed(e *auditrecord.Event) bool {
 }
 
 func (g *failureTable) addRow(e *auditrecord.Event) {
-	name, cells := g.in(e.Text), g.figures(e.Writes, e.Reads, e.Lost, e.Expired, e.Unplayed)
+	name, cells := g.in(e.Text), g.figures(e.Downtime, e.Lost, e.Expired, e.Unplayed)
 	if g.unnoticed(e) {
 		cells[0] = g.say("unnoticed")
 		g.explain("unnoticed: producers wait for no acknowledgement, so an outage shows as loss and not as downtime")
@@ -62,7 +62,7 @@ func (g *failureTable) addRow(e *auditrecord.Event) {
 		name += layout.Glue + "*"
 		g.explain("* no finding: this failure calls for monitoring or for servers elsewhere, not for a setting")
 	}
-	for k, after := range g.figures(e.WritesAfter, e.ReadsAfter, e.LostAfter, e.ExpiredAfter, e.UnplayedAfter) {
+	for k, after := range g.figures(e.DowntimeAfter, e.LostAfter, e.ExpiredAfter, e.UnplayedAfter) {
 		if g.fixed && after != cells[k] {
 			cells[k] += " -> " + after
 		}
@@ -71,24 +71,16 @@ func (g *failureTable) addRow(e *auditrecord.Event) {
 		cells[0], cells[1] = "-", "-"
 		g.explain("- a safe cluster makes clients wait in this failure, so only loss counts")
 	}
-	if slices.Contains(splitCell(cells[1]), notApplicable) {
-		g.explain("n/a nothing is written, so no consumer waits for a message")
-	}
 	g.Rows = append(g.Rows, append([]string{name}, cells...))
 }
 
-const notApplicable = "n/a"
-
 // figures returns the cells for writes, reads and loss.
-func (g *failureTable) figures(writes, reads result.Number, lost, expired bool, unplayed result.Text) []string {
+func (g *failureTable) figures(downtime result.Downtime, lost, expired bool, unplayed result.Text) []string {
 	if !unplayed.IsZero() {
 		g.explain("? could not be simulated")
 		return []string{"?", "?", "?"}
 	}
-	cells := []string{g.downtime(writes), g.downtime(reads), g.say("no")}
-	if writes.IsNever() && reads == 0 {
-		cells[1] = notApplicable
-	}
+	cells := []string{g.downtime(downtime.Writes), g.downtime(downtime.Reads), g.say("no")}
 	if expired {
 		cells[2] = g.say("expired")
 	} else if lost {
@@ -99,11 +91,11 @@ func (g *failureTable) figures(writes, reads result.Number, lost, expired bool, 
 
 // isLengthened reports whether the fixes add more than ten seconds to the downtime of an event.
 func isLengthened(e *auditrecord.Event) bool {
-	if e.LossOnly || !e.Unplayed.IsZero() || e.Writes.IsNever() { // without writes, no read could be late
+	if e.LossOnly || !e.Unplayed.IsZero() {
 		return false
 	}
 	longer := func(before, after result.Number) bool {
 		return !before.IsNever() && after.Cmp(before+result.Int(10)) > 0
 	}
-	return longer(e.Writes, e.WritesAfter) || longer(e.Reads, e.ReadsAfter)
+	return longer(e.Downtime.Writes, e.DowntimeAfter.Writes) || longer(e.Downtime.Reads, e.DowntimeAfter.Reads)
 }

@@ -119,7 +119,7 @@ func wordFigures(e *auditrecord.Event) string {
 	const t = junitLanguage
 	var parts []string
 	if !e.LossOnly {
-		parts = append(parts, t.say("write downtime: %s, read downtime: %s", t.downtime(e.Writes), t.downtime(e.Reads)))
+		parts = append(parts, t.say("write downtime: %s, read downtime: %s", t.downtime(e.Downtime.Writes), t.downtime(e.Downtime.Reads)))
 	}
 	if e.Lost {
 		parts = append(parts, t.say("messages are lost, are skipped or expire"))

@@ -43,14 +43,14 @@ func printInOneLine(t *testing.T, c *auditrecord.Cluster, verbose bool) string {
 func TestASettingIsAFixAndAMigrationIsAPlan(t *testing.T) {
 	testflag.Long(t)
 	for _, c := range []struct{ files, version, failures, must, mustNot, setting string }{
-		{"rabbit-operator.yaml", "", "dies freezes", "export_definitions.* Plan quorum queues .*migrate-mcq-to-qq",
+		{"rabbit-operator.yaml", "", "dies freezes", "export_definitions.* Migration quorum queues .*migrate-mcq-to-qq",
 			"default_queue_type|update_vhost|heartbeat", "default_queue_type = quorum"},
-		{"strimzi-ephemeral.yaml", "", "start", "Plan a persistent volume.* https://strimzi.io/", "Fix|copy the data", "a volume for"},
-		{"zookeeper.yml", "", "freezes coordinator", "Plan 3 ZooKeeper servers.* Fix KAFKA_ZOOKEEPER_SESSION_TIMEOUT_MS=18000 Where",
+		{"strimzi-ephemeral.yaml", "", "start", "Migration a persistent volume.* https://strimzi.io/", "Fix|copy the data", "a volume for"},
+		{"zookeeper.yml", "", "freezes coordinator", "Migration 3 ZooKeeper servers.* Fix KAFKA_ZOOKEEPER_SESSION_TIMEOUT_MS=18000 Where",
 			"=6000 |Add them", "3 ZooKeeper servers"},
-		{"async-flush/*", "4.9", "freezes", "Plan automatic failover with DLedger", "enableDLeger|upgrade", "enableDLegerCommitLog=true"},
+		{"async-flush/*", "4.9", "freezes", "Migration automatic failover with DLedger", "enableDLeger|upgrade", "enableDLegerCommitLog=true"},
 		{"sync-flush/*", "4.7", "freezes", "DLedger.* an upgrade of the brokers to 4.9", "brokers to 5", "enableDLegerCommitLog=true"},
-		{"two-modes/*", "5.3", "dies disk-lost", "Plan automatic failover in controller mode", "DLedger|act for|fixes above", "enableControllerMode=true"},
+		{"two-modes/*", "5.3", "dies disk-lost", "Migration automatic failover in controller mode", "DLedger|act for|fixes above", "enableControllerMode=true"},
 	} {
 		t.Run(c.files, func(t *testing.T) {
 			cluster := audited(t, only(readAdviceCase(t, c.files, c.version), strings.Fields(c.failures)...), maxFixes)
@@ -60,7 +60,7 @@ func TestASettingIsAFixAndAMigrationIsAPlan(t *testing.T) {
 			require.Equal(t, 1, strings.Count(text, "migrating can stop service"))
 			require.Contains(t, text, "Settings "+c.setting)
 
-			advised := strings.Count(text, " Fix ") + strings.Count(text, " Plan ")
+			advised := strings.Count(text, " Fix ") + strings.Count(text, " Migration ")
 			require.Equal(t, []int{advised, advised}, []int{strings.Count(text, " Result "), strings.Count(text, " Cost ")})
 		})
 	}
@@ -219,9 +219,9 @@ spec:
 	const operator = "bus.yaml\napiVersion: rabbitmq.com/v1beta1\nkind: RabbitmqCluster\nmetadata: {name: bus}\nspec: {image: 'rabbitmq:3.8.34', replicas: 3}"
 
 	for _, c := range []struct{ file, failures, plan string }{
-		{mskInTwoZones, laggingID, "Plan 4 brokers"},
-		{pod, "dies disk-lost", "Plan a separate machine for each server"},
-		{operator, "dies freezes disk-lost", "Plan quorum queues"},
+		{mskInTwoZones, laggingID, "Migration 4 brokers"},
+		{pod, "dies disk-lost", "Migration a separate machine for each server"},
+		{operator, "dies freezes disk-lost", "Migration quorum queues"},
 	} {
 		text := printInOneLine(t, audited(t, only(read(t, importer.Options{}, c.file), strings.Fields(c.failures)...), maxFixes), true)
 		assert.Contains(t, text, c.plan)

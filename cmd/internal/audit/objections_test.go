@@ -63,8 +63,8 @@ func TestAFixForAnOutageAndASplitIsOneFinding(t *testing.T) {
 	require.Len(t, about, 1)
 
 	f := about[0]
-	require.Regexp(t, "^reads are down .* the sides run as separate clusters", i18n.Join(f.Effects, "; ").En)
-	require.Regexp(t, "^these reads .*; the cluster recovers by itself", f.After.En)
+	require.Regexp(t, "^messages wait for their consumers .* the sides run as separate clusters", i18n.Join(f.Effects, "; ").En)
+	require.Regexp(t, "^messages wait for these consumers .*; the cluster recovers by itself", f.After.En)
 	require.Equal(t, auditrecord.High, f.Severity)
 	require.Empty(t, f.Checks, "ignoring the split would leave the outage")
 }

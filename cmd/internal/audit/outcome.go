@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	measures "github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/result"
@@ -84,6 +85,8 @@ type outcome struct {
 	bySeed map[uint64][]effect
 	// unplayed says why the runs prove nothing about the failure.
 	unplayed result.Text
+	// downtime is the worst of the runs with the usual timing.
+	downtime result.Downtime
 	// failing is for how long sends fail, however few. A small change can tip their share over the limit for an outage.
 	failing result.Number
 }
@@ -124,6 +127,7 @@ func (o *outcome) merge(other outcome) {
 	}
 	o.runs, o.unplayed = append(o.runs, other.runs...), cmp.Or(o.unplayed, other.unplayed)
 	o.failing = max(o.failing, other.failing)
+	o.downtime = result.Downtime{Writes: larger(o.downtime.Writes, other.downtime.Writes), Reads: larger(o.downtime.Reads, other.downtime.Reads)}
 }
 
 // sorted returns the effects by symptom and kind.
@@ -142,6 +146,8 @@ func (o *outcome) worst(of ...symptom) (most result.Number) {
 	}
 	return most
 }
+
+func findLongest(d result.Downtime) result.Number { return larger(d.Writes, d.Reads) }
 
 func larger(a, b result.Number) result.Number {
 	if a.Cmp(b) > 0 {
@@ -193,6 +199,7 @@ func (p *plan) measure(f *failure, r *result.Result, seconds int) outcome {
 	}
 	if f.timing == usual {
 		p.measureOutages(&o, f, r, result.Int(int64(seconds)))
+		o.measureDowntime(r, result.Int(int64(seconds-failsAt)))
 	}
 	p.measureObjections(&o, f, r)
 	return o
@@ -229,6 +236,19 @@ func (p *plan) measureOutages(o *outcome, f *failure, r *result.Result, end resu
 			}
 			o.add(effect{k, s}, x)
 		}
+	}
+}
+
+// measureDowntime takes the downtime that a report gives for a run. One that lasts as long as the failure becomes Never, because
+// its length tells only when the audit repairs it.
+func (o *outcome) measureDowntime(r *result.Result, length result.Number) {
+	o.downtime = measures.MeasureSides(r)
+	if o.worst(writes).IsNever() {
+		o.downtime.Writes = result.Never
+	}
+	isIdleThroughout := o.downtime.Writes.IsNever() && o.downtime.Reads >= length-recovery
+	if o.worst(reads, joins).IsNever() || isIdleThroughout {
+		o.downtime.Reads = result.Never
 	}
 }
 

@@ -76,6 +76,13 @@ func sample() *Report {
 		Events: []auditrecord.Event{{ID: "dies", Text: text("a node crashes", "节点崩溃"), Writes: result.Int(6), WritesAfter: result.Int(6)},
 			{ID: "rolling", Text: text("rolling restart", "滚动重启"), Writes: result.Int(5), WritesAfter: result.Int(5), Planned: true}},
 		Assumed: []result.Text{text("5 msg/s per queue (--rate)", "每个队列每秒 5 条消息（--rate）")}}
+	for _, c := range []*auditrecord.Cluster{bad, good} {
+		for i := range c.Events {
+			e := &c.Events[i]
+			e.Downtime = result.Downtime{Writes: e.Writes, Reads: larger(e.Writes, e.Reads)}
+			e.DowntimeAfter = result.Downtime{Writes: e.WritesAfter, Reads: larger(e.WritesAfter, e.ReadsAfter)}
+		}
+	}
 	r := reportOf(bad, good)
 	r.Version = "1.2.3"
 	return r

@@ -317,7 +317,7 @@ func (s *study) shorten(ctx context.Context) error {
 	if found == nil {
 		return err
 	}
-	format := i18n.Msg("cuts the read downtime from %s to %s %s. Trade-off: %s")
+	format := i18n.Msg("cuts the wait of messages for their consumers from %s to %s %s. Trade-off: %s")
 	if worst.symptom == writes {
 		format = "cuts the write downtime from %s to %s %s. Trade-off: %s"
 	}

@@ -29,7 +29,7 @@ func (t trial) couldFailGate(first *outcome) bool {
 }
 
 func (t trial) exceedsGate(o *outcome) bool {
-	return o.worst(writes, reads, joins, unready).Cmp(t.plan.opt.Gate.Outage) > 0
+	return larger(findLongest(o.downtime), o.worst(writes, unready)).Cmp(t.plan.opt.Gate.Outage) > 0
 }
 
 // gateSeeds is the number of seeds on which a gate on loss rests.

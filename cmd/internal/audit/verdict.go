@@ -68,14 +68,14 @@ func wordWithoutFindings(c *auditrecord.Cluster) (result.Text, auditrecord.Sever
 		return i18n.T("Nothing found in what was simulated. This result is conditional: the real cluster can differ in what is listed as uncertain."),
 			auditrecord.Medium
 	}
-	text := i18n.T("Nothing found: no simulated failure loses an acknowledged message or causes an outage of more than a minute.")
+	text := i18n.T("Nothing found: no simulated failure loses an acknowledged message or causes downtime of more than a minute.")
 	var expected []result.Text
 	for i := range c.Events {
 		switch e := &c.Events[i]; {
 		case e.Inherent && e.Lost:
-			expected = append(expected, i18n.Textf("the loss and the outage if %s", e.Text))
-		case e.LossOnly || (e.Inherent && larger(e.Writes, e.Reads).Cmp(longOutage) > 0):
-			expected = append(expected, i18n.Textf("the outage if %s", e.Text))
+			expected = append(expected, i18n.Textf("the loss and the downtime if %s", e.Text))
+		case e.LossOnly || findLongest(e.Downtime).Cmp(longOutage) > 0:
+			expected = append(expected, i18n.Textf("the downtime if %s", e.Text))
 		}
 	}
 	if len(expected) > 0 {

@@ -159,7 +159,7 @@ func viewOf(c *auditrecord.Cluster, t translator) *view {
 		v.Findings = append(v.Findings, shown)
 	}
 	v.Notes = slices.Concat(t.list(inconclusiveTitle, listInconclusive(c)),
-		t.list("To shorten outages", adviceItems(c.Shorter)), t.list("Also recommended", adviceItems(c.Also...)))
+		t.list("To shorten downtime", adviceItems(c.Shorter)), t.list("Also recommended", adviceItems(c.Also...)))
 	v.Essential = slices.Concat(t.sentence("Expected", c.Expected...), t.sentence("Assumed", c.Assumed...))
 	v.Notes = slices.Concat(v.Notes, t.list("Limits of the simulation", named(c.Caveats)), t.sentence("By design", c.Design...), v.Essential)
 	return v
@@ -289,7 +289,7 @@ func findingViewOf(f *auditrecord.Finding, number int, t translator) findingView
 		add("Result", field{}, t.in(f.After))
 	} else {
 		links = f.Plan.Links
-		add("Plan", field{}, t.in(f.Plan.Goal))
+		add("Migration", field{}, t.in(f.Plan.Goal))
 		add("Settings", field{Code: true}, t.all(f.Change)...)
 		add("Result", field{}, t.say("on a new cluster, %s", f.After))
 	}

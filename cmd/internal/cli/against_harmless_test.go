@@ -59,7 +59,7 @@ func TestABrokenTemplateIsTheOnlyProblem(t *testing.T) {
 
 	start.Replacing("    config:", `    {{ "config" | nindent 6 }}:`, "30m", "10m").Write(t, ".")
 	verdict := requireGate(t, "HEAD .", codeFail, `^REGRESSION: 1 new problem\n.*could not be rendered.*templates/kafka.yaml:\d+`)
-	require.NotRegexp(t, "min.insync.replicas|sustainable|writes down|were compared", verdict)
+	require.NotRegexp(t, "min.insync.replicas|sustainable|write downtime|were compared", verdict)
 }
 
 func TestABrokenTemplateIsNoRemovedCluster(t *testing.T) {

@@ -30,7 +30,7 @@ func TestShownReportOfAPullRequest(t *testing.T) {
 
 	code, out := runInProcess("compare -q --against HEAD .")
 	require.Equal(t, codeFail, code, out)
-	require.Regexp(t, `(?s)✗ +healthy +sustainable rate .* limit: CPU of broker.*✗ .* lost messages +0 `, out)
+	require.Regexp(t, `(?s)✗ +healthy +sustainable throughput .* limit: CPU of broker.*✗ .* lost messages +0 `, out)
 	requireShown(t, picture, regexp.MustCompile(`(?s)(.*)`), drawTerminal(out))
 }
 

@@ -35,7 +35,7 @@ func TestFewerCPUsFailUntilTheyAreAccepted(t *testing.T) {
 	code, out := runInAction("compare -q --against HEAD . --out json=c.json --out verdict-markdown=c.md")
 	require.Equal(t, codeFail, code, out)
 	require.Contains(t, out, "::error file=compose.yml,line=8,")
-	require.Regexp(t, `✗ +healthy +sustainable rate +\S+/s +\S+/s +-[45]\d % +limit: CPU of n1\n(.*\n)*.*rest on guesses`, out)
+	require.Regexp(t, `✗ +healthy +sustainable throughput +\S+/s +\S+/s +-[45]\d % +limit: CPU of n1\n(.*\n)*.*rest on guesses`, out)
 
 	var c gate.Comparison
 	data, _ := os.ReadFile("c.json")
@@ -61,7 +61,7 @@ func TestClustersOfOneNameHaveTheirOwnRates(t *testing.T) {
 	t.Chdir(filetree.NewRepository(t, start))
 
 	start.Replacing("30m", "10m").Write(t, ".")
-	out := requireGate(t, "HEAD .", codeFail, `^REGRESSION: 1 new problem\n.*shop kafka: the sustainable rate falls`)
+	out := requireGate(t, "HEAD .", codeFail, `^REGRESSION: 1 new problem\n.*shop kafka: the sustainable throughput falls`)
 	require.NotContains(t, out, "shop rabbitmq")
 }
 
@@ -78,7 +78,7 @@ func TestHardwareThatCannotBeJudgedIsNamed(t *testing.T) {
 
 			out := requireGate(t, "HEAD .", codeOK, `\? not judged: .*rabbitmq\.`+key)
 			require.NotContains(t, out, "nothing that is simulated")
-			require.NotContains(t, out, "sustainable rate", "the simulated hardware is the same")
+			require.NotContains(t, out, "sustainable throughput", "the simulated hardware is the same")
 		})
 	}
 }
@@ -86,7 +86,7 @@ func TestHardwareThatCannotBeJudgedIsNamed(t *testing.T) {
 func TestALoadThatIsNoLongerCarriedAlwaysFails(t *testing.T) {
 	t.Chdir(filetree.NewRepository(t, files{"pay.yaml": slowDisks, compare.DefaultAcceptFile: "pay workload.producerRate=150\npay disk.bandwidth=500kB\n"}))
 	files{"pay.yaml": slowDisks}.Replacing("1MB", "500kB").Write(t, ".")
-	requireGate(t, "HEAD .", codeOK, `accepted: pay kafka: the sustainable rate falls by [45]\d %`)
+	requireGate(t, "HEAD .", codeOK, `accepted: pay kafka: the sustainable throughput falls by [45]\d %`)
 
 	files{"pay.yaml": slowDisks}.Replacing("Rate: 20", "Rate: 150").Write(t, ".")
 	out := requireGate(t, "HEAD . --budget sustainable_throughput=100%", codeFail, `sustains only \S+ of its load of 150/s`)
@@ -103,7 +103,7 @@ func TestAWideBudgetDoesNotFoldARow(t *testing.T) {
 
 	start.Replacing("5s", "30s").Write(t, ".")
 	_, out := runInProcess("compare -q --against HEAD . --budget write_downtime=1000%")
-	require.Regexp(t, `\n +scenario pay +writes down +\S+ s +3\d\S* s `, out)
+	require.Regexp(t, `\n +scenario pay +write downtime +\S+ s +3\d\S* s `, out)
 }
 
 // A flush of each message ends the loss of a single broker that loses power, and is slow on this disk.
@@ -118,7 +118,7 @@ func TestAFixCostsOnlyItsOwnFall(t *testing.T) {
 	requireGate(t, args, codeOK, `healthy .* -\d+ % +the cost of flush.messages;`)
 
 	files{"pay.yaml": start}.Replacing(append(fix, "2MB", "1MB")...).Write(t, ".")
-	out := requireGate(t, args, codeFail, `apart from the cost of flush.messages, the sustainable rate falls by [45]\d %`)
+	out := requireGate(t, args, codeFail, `apart from the cost of flush.messages, the sustainable throughput falls by [45]\d %`)
 	require.Equal(t, "./pay.yaml disk.bandwidth=1MB\n", acceptPrinted(t, out))
 }
 

@@ -87,7 +87,7 @@ func (m *rateMeter) trackRates(ctx context.Context, c *gatedCluster) (entries []
 		return nil, err
 	}
 	if rates[0] == nil {
-		m.notes = append(m.notes, i18n.Textf("%s has no sustainable rate to record", c.audit.Name))
+		m.notes = append(m.notes, i18n.Textf("%s has no sustainable throughput to record", c.audit.Name))
 		return nil, nil
 	}
 
