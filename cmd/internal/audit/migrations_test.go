@@ -100,7 +100,7 @@ func TestNoMigrationBringsANewLoss(t *testing.T) {
 	for failures, recommended := range map[string]bool{"freezes": true, "freezes loses-power": false} {
 		p := read(t, importer.Options{Version: "4.4"}, rocketGroups("brokerRole=SYNC_MASTER\n")...)
 		c := audited(t, only(p, strings.Fields(failures)...), maxFixes)
-		assert.Equal(t, recommended, slices.ContainsFunc(c.Findings, func(f auditrecord.Finding) bool { return f.Plan != nil }), failures)
+		assert.Equal(t, recommended, slices.ContainsFunc(c.Findings, func(f auditrecord.Finding) bool { return f.ID == "dledger" }), failures)
 		if !recommended {
 			assert.Regexp(t, `A change that would help \(automatic failover with DLedger.*\) is not recommended, because it brings a new loss: `+
 				"if a master loses power, consumer groups skip acknowledged messages", printInOneLine(t, c, false))
