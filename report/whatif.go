@@ -93,7 +93,8 @@ func changes(p page, st style, pair result.WhatIfPair, o Options) {
 		case d < 0:
 			word, colour = l.say("worse"), bad
 		}
-		rows = append(rows, []cell{{head, faint}, {text: name}, {text: valueIn(o.Lang, c.Metric, c.Before)}, {text: valueIn(o.Lang, c.Metric, c.After)}, {word, colour}})
+		before, after := valueIn(o.Lang, c.Metric, c.Before), valueIn(o.Lang, c.Metric, c.After)
+		rows = append(rows, []cell{{head, faint}, {text: name}, {text: before}, {text: after}, {word, colour}})
 	}
 	addDowntime := func(name string, before, after result.Number) {
 		if c := (result.Change{Metric: "write_downtime", Before: before, After: after, Better: -1}); tells(c) { // the metric only gives the unit
