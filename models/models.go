@@ -189,6 +189,8 @@ type Message struct {
 	Partition int32 // -1: the library chooses
 	Key       int32 // -1: none; else one of N ordered keys
 	Size      uint32
+	// Movable says that Partition holds only for the first attempt, as if the library had chosen it.
+	Movable bool
 }
 
 // Outcome is what the application was told.
@@ -248,6 +250,13 @@ type BufferingProducer interface {
 	Producer
 	// LimitsBuffer marks such a library.
 	LimitsBuffer()
+}
+
+// Chooser is a Producer that knows where its next messages can go.
+type Chooser interface {
+	// Choices returns the partitions that it can choose now, for messages with the keys from 0 to keys-1, or without a key if
+	// keys is 0. It returns none if it knows none, or if the broker chooses.
+	Choices(keys int) []int32
 }
 
 // Delivery is one message as the application receives it.

@@ -82,7 +82,7 @@ func (t *table) remarkOnObjections(y *system) (lines []string) {
 func (t *table) isToldElsewhere(y *system, o objection) bool {
 	isOpenInBlock := func(side result.Side) bool {
 		longest := impact.FindLongest(o.run, side, result.Down)
-		if o.run != shownRun(y) {
+		if o.run != shownRun(y) || side == result.WriteSide {
 			longest = impact.FindOpen(o.run, side)
 		}
 		return o.run.Ledger != nil && longest != nil && longest.Open

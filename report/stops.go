@@ -45,9 +45,11 @@ func (t *table) stopCell(y row, side result.Side) cell {
 	worst := impact.MeasureWorst(shownRun(y.system), y.everySeed, side)
 
 	var lines []string
+	var isMarked bool // some line has the plus of a period that had not ended
 	bound := t.markBound(y, result.IncidentMetric(side, result.Down))
 	if y.figure(stop.figure).max > 0 || bound != "" {
 		lines = append(lines, bound+t.durationText(y, stop))
+		isMarked = worst.Stopped.Open
 	}
 	for _, k := range incidentKinds {
 		own := duration{side, k.of}
@@ -58,7 +60,12 @@ func (t *table) stopCell(y row, side result.Side) cell {
 		if k.of(worst).Length > 0 && !slices.ContainsFunc(above, repeats) {
 			lines = append(lines, unbroken(t.say(k.inCell, t.durationText(y, own))))
 			above = append(above, own)
+			isMarked = isMarked || k.of(worst).Open
 		}
+	}
+	isOpen := func(r *result.Result) bool { return impact.FindOpen(r, side) != nil }
+	if !isMarked && slices.ContainsFunc(y.everySeed, isOpen) {
+		lines = append(lines, unbroken(t.say("did not recover")))
 	}
 
 	switch {

@@ -122,7 +122,7 @@ type Incident struct {
 	// are those of its longest occurrence.
 	From Number `json:"from"`
 	To   Number `json:"to"`
-	// Open says that service had not resumed when observation ended at To: the length is a lower bound.
+	// Open says that service did not recover: the length is a lower bound. For writes, a send after the drain has tested that.
 	Open bool `json:"open,omitempty"`
 	// Idle is for how long before From no message was waiting on the partition that was affected first. A fault may
 	// have begun at any time in that period.
@@ -180,6 +180,11 @@ type PartitionReasons struct {
 
 // Length is the duration of the incident, or of its longest occurrence.
 func (i *Incident) Length() Number { return i.To - i.From }
+
+// IsFinalSend reports whether only the sends after the drain show the incident. It then has no messages and no length.
+func (i *Incident) IsFinalSend() bool {
+	return i.Side == WriteSide && i.Open && i.Messages == 0 && i.Length() == 0 && !i.Uncounted
+}
 
 // Reason is one cause of an incident or a harm, and the period in which it applied.
 type Reason struct {

@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -60,6 +61,9 @@ type execution struct {
 	fate       func(sim.MsgID) sim.MsgID // nil: each message has a biography of its own
 	observer                             // zero in a replay, except in that of a served session
 
+	end   *endState         // nil if there were no final sends
+	files map[string][]byte // those of manner.keepFiles, from before the final sends
+
 	exposed   exposed
 	walks     []period // whose steps the replay keeps
 	limitedAt int      // the number of steps when limitSteps last looked at them
@@ -99,6 +103,8 @@ type manner struct {
 	picture bool        // the result gets a picture
 	autopsy bool        // the causes of its losses will be asked for
 
+	keepFiles string // see Options.KeepFiles
+
 	unexplained bool // only its figures are read, so its incidents and harms get no reasons
 }
 
@@ -121,8 +127,12 @@ func executeAs(how manner, sc *scenarios.Scenario, sys *scenarios.System, seed u
 		x.driver.Finish()
 		x.inject.Finish()
 		x.audit()
+		x.files, err = readFiles(x.w, how.keepFiles)
+		if watch == nil && x.notReady.IsZero() {
+			x.sendFinal()
+		}
 	}
-	return x, x.w.CloseDisks()
+	return x, errors.Join(err, x.w.CloseDisks())
 }
 
 // stopped says that the run was ended before its time. What it has seen until then is true, but it has no end to judge.

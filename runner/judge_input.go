@@ -28,13 +28,17 @@ func (x *execution) whyDropped(id sim.MsgID) string {
 func (x *execution) input() *checker.Input {
 	load := &x.load
 	resources := x.resources()
+	end := x.end
+	if end == nil {
+		end = x.readEndState()
+	}
 	in := &checker.Input{
 		History: x.driver.History(), Warmup: load.Warmup, Duration: load.Duration, Ended: x.ended - x.origin,
 		Random:          x.how.random,
 		OutageThreshold: load.OutageThreshold, SLO: load.SLO, NotReady: x.notReady,
 		Origin:   x.origin,
-		Promises: slices.Concat(x.cluster.Promises(), x.live.promises()), Mishaps: x.w.Trace.Mishaps, CutShort: x.cutShort,
-		Model: x.cluster.Metrics(), Own: x.sys.Table.Metrics,
+		Promises: slices.Concat(end.promises, x.live.promises()), Mishaps: x.w.Trace.Mishaps, CutShort: x.cutShort,
+		Model: end.metrics, Own: x.sys.Table.Metrics,
 		Counters: checker.Counters{
 			NetworkBytes:     x.atEnd.network - x.atStart.network,
 			ReplicationBytes: x.atEnd.replication - x.atStart.replication,
@@ -84,7 +88,7 @@ func (x *execution) input() *checker.Input {
 			in.Invalid = append(in.Invalid, i18n.Textf("operation %s (%s): %s", f.Name, f.Action, f.Text))
 		}
 	}
-	in.Stuck, in.NeedsRepair = x.stuck, x.needsRepair()
+	in.Stuck, in.NeedsRepair = x.stuck, end.needsRepair
 	return in
 }
 

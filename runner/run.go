@@ -299,7 +299,7 @@ func runJob(ctx context.Context, j job, opt Options, t *task, first func(*judged
 	how := manner{
 		stop: stopOf(ctx), random: opt.Random, shuffle: opt.ShuffleTies, mutate: opt.Mutate, details: opt.History != nil, lives: opt.Trace != nil,
 		plain: opt.Plain, brief: opt.Brief, picture: opt.Picture, ablate: opt.Ablate, vetoes: opt.VetoOnly, unexplained: opt.unexplained,
-		autopsy: true, task: t,
+		autopsy: true, task: t, keepFiles: opt.KeepFiles,
 	}
 	x, err := executeAs(how, j.sc, j.sys, j.seed, dir, nil)
 	if err != nil {
@@ -315,10 +315,6 @@ func runJob(ctx context.Context, j job, opt Options, t *task, first func(*judged
 			return nil, err
 		}
 	}
-	files, err := readFiles(x.w, opt.KeepFiles)
-	if err != nil {
-		return nil, err
-	}
 	isTrial := opt.Advice != NoAdvice && x.equalsTrial()
 	var measured *measurement
 	if isTrial && len(x.lost)+len(x.vanished) > 0 { // a trial does not know the causes of its losses
@@ -331,7 +327,7 @@ func runJob(ctx context.Context, j job, opt Options, t *task, first func(*judged
 	if err != nil {
 		return nil, err
 	}
-	out.res.Files, out.measured = files, measured
+	out.res.Files, out.measured = x.files, measured
 	if isTrial && measured == nil {
 		out.measured = x.measure(out.judge)
 	}

@@ -73,7 +73,7 @@ func (x *execution) missingSteps(judgement func() *checker.Judgement) (walks []p
 		}
 	}
 	for _, in := range judgement().Incidents() {
-		if in.Kind == result.Lagging {
+		if in.Kind == result.Lagging || in.IsFinalSend() {
 			continue
 		}
 		walks = append(walks, x.walkOf(&in))

@@ -151,3 +151,27 @@ type Violation struct {
 func (v Violation) String() string {
 	return fmt.Sprintf("%s at %s (event %d): %s", v.Invariant, v.At, v.Step, v.Detail)
 }
+
+// Unrecorded lets run continue the world, and keeps what happens meanwhile out of the trace, the digest, the steps and the
+// messages' notes. Only broken invariants are kept. It is for the end of a run: the world cannot be replayed beyond it.
+func (w *World) Unrecorded(run func()) {
+	trace, watch := w.Trace, w.watch
+	digest, events := w.K.digest, w.K.events
+	lineage := w.K.lineage
+	readings := make([]Reading, len(trace.Readings))
+	for i, r := range trace.Readings {
+		readings[i] = *r
+	}
+
+	w.Trace.probes = nil
+	w.watch, w.K.lineage = nil, nil
+	run()
+
+	for i, r := range trace.Readings {
+		*r = readings[i]
+	}
+	trace.Violations, trace.ViolationCount = w.Trace.Violations, w.Trace.ViolationCount
+	w.Trace, w.watch = trace, watch
+	w.K.digest, w.K.events = digest, events
+	w.K.lineage = lineage
+}

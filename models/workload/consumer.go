@@ -148,9 +148,12 @@ func (x *consumer) Drop(drops func(d models.Delivery) bool) {
 
 // abandon records messages that will not be processed.
 func (x *consumer) abandon(list []inHand) {
+	if x.d.finished {
+		return
+	}
 	h := x.d.h
 	for _, m := range list {
-		if id, ok := x.d.w.Arena.BodyID(m.Body); ok {
+		if id, ok := x.d.w.Arena.BodyID(m.Body); ok && x.d.final.find(id) == nil {
 			h.Abandoned = append(h.Abandoned,
 				Delivery{At: x.sinceLoad(m.taken), ID: id, Offset: m.Offset, Part: h.Part(m.Stream, m.Partition), Consumer: uint16(x.index)})
 		}
@@ -180,8 +183,16 @@ func (x *consumer) AppTimer(kind uint16, arg uint32) {
 }
 
 func (x *consumer) processed(d models.Delivery, taken sim.Time) {
-	fail := x.fails && x.d.w.Rand("workload/fail/"+x.spec.Name).Chance(uint64(x.group.FailPPM), 1_000_000)
 	id, ok := x.d.w.Arena.BodyID(d.Body)
+	if x.d.final != nil {
+		isFinal := ok && x.d.final.NoteRead(id)
+		if isFinal || x.d.finished {
+			x.client.Processed(d.Token, true)
+			return
+		}
+	}
+
+	fail := x.fails && x.d.w.Rand("workload/fail/"+x.spec.Name).Chance(uint64(x.group.FailPPM), 1_000_000)
 	poison := ok && x.spec.Poisoned && x.poisoned(id)
 	if fail || poison {
 		x.poisonIn[d.Partition] = poison

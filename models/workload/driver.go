@@ -30,6 +30,7 @@ type Driver struct {
 	consumers  []*consumer
 	settingsOf map[string]*models.Resolved // of the clients, by name
 	offsets    map[sim.MsgID]int64         // see AckedOffset
+	final      *FinalSends                 // nil until they begin
 
 	// HeldDown, if set, reports whether a fault still keeps a client from running.
 	HeldDown func(client *sim.Service) bool
@@ -278,7 +279,6 @@ func (d *Driver) LastAnswer() sim.Time { return max(d.lastAnswer, d.lastDue) }
 
 // Finish closes the record and marks consumers that did not live until the end, or had not come to an end.
 func (d *Driver) Finish() {
-	d.finished = true
 	for _, p := range d.producers {
 		if p.proc != nil && !p.svc.Running() {
 			d.h.reborn(p.index) // no process waits for its open sends any more
@@ -292,12 +292,13 @@ func (d *Driver) Finish() {
 			continue
 		}
 		for _, m := range x.queue[x.head:] {
-			if id, ok := d.w.Arena.BodyID(m.Body); ok {
+			if id, ok := d.w.Arena.BodyID(m.Body); ok && d.final.find(id) == nil {
 				info.InHand = append(info.InHand, id)
 			}
 		}
 	}
 	d.h.Close(d.now())
+	d.finished = true
 }
 
 // Audit reads once, after the end, what the system would serve to a fresh reader.

@@ -51,6 +51,8 @@ type History struct {
 	Audit []AuditRun
 	// Missed are sends that fell due and never began: not attempted.
 	Missed []Miss
+	// FinalSends test whether writes work after the drain. A served session and an interrupted run have none.
+	FinalSends []FinalSend
 	// Stalls are the waits of a served session that no send or delivery shows.
 	Stalls []Stall
 	// Resent says that the application sent some message more than once.

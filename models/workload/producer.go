@@ -143,7 +143,7 @@ func (p *producer) expected() int {
 
 // booted: a new incarnation of the client. What was in flight died with the old one.
 func (p *producer) booted(proc *sim.Proc) {
-	if p.proc != nil {
+	if p.proc != nil && p.d.final == nil {
 		p.d.h.reborn(p.index)
 	}
 	p.proc = proc
@@ -446,6 +446,14 @@ func (p *producer) Answered(id sim.MsgID, a models.Answer) {
 		a.Outcome, a.Reason = models.Unknown, p.d.h.Statuses[a.Status] // not Rejected: the broker has stored it, and may deliver it
 	}
 
+	if s := p.d.final.find(id); s != nil {
+		p.d.final.answer(s, a)
+		return
+	}
+	if p.d.finished {
+		return
+	}
+
 	p.inFlight--
 	p.d.lastAnswer = p.d.w.Now()
 	p.d.h.EndSend(id, p.d.now(), a)
@@ -492,7 +500,10 @@ func (p *producer) noteAck(id sim.MsgID, offset int64) {
 }
 
 // CanSend: the client takes messages again.
-func (p *producer) CanSend() { p.push() }
+func (p *producer) CanSend() {
+	p.push()
+	p.d.final.push()
+}
 
 // end stops the schedule: what waits was never begun.
 func (p *producer) end() {

@@ -15,7 +15,7 @@ type Finding struct {
 	Run *result.Result
 	// Main marks the findings that get a fix: every loss, and the first other harm.
 	Main bool
-	// Open marks an outage that had not ended, on another seed than the chosen one.
+	// Open marks an outage that had not ended, and for which no other finding stands.
 	Open bool
 }
 
@@ -42,6 +42,9 @@ func Select(chosen *result.Result, runs []*result.Result) (list []Finding) {
 		if isOpenElsewhere {
 			list = append(list, Finding{Figure: f, Run: f.FindWorst(open), Open: true})
 		}
+		if f.Side == result.WriteSide && f.Kind == result.Down && hidesOpen(chosen, f) {
+			list = append(list, Finding{Figure: f, Run: chosen, Open: true})
+		}
 	}
 
 	place := func(f Finding) result.Number {
@@ -60,6 +63,12 @@ func Select(chosen *result.Result, runs []*result.Result) (list []Finding) {
 		list[i].Main = i == 0 || list[i-1].IsLoss()
 	}
 	return list
+}
+
+// hidesOpen reports whether a run has an outage that had not ended, and for which its figure does not stand.
+func hidesOpen(r *result.Result, f Figure) bool {
+	open := FindOpen(r, f.Side)
+	return open != nil && (!f.IsNotable(r) || open != FindLongest(r, f.Side, f.Kind))
 }
 
 // FindOpen returns the downtime of a side that had not ended when the run did, or else an incident in which some sends

@@ -16,7 +16,7 @@ var stopMetrics = map[result.Side]string{result.WriteSide: "writes", result.Read
 func MeasureService(r *result.Result, side result.Side) (s result.Service, ok bool) {
 	longest := func(side result.Side, kind result.IncidentKind) (e result.Extent) {
 		if in := FindLongest(r, side, kind); in != nil {
-			e = result.Extent{Length: in.Length(), Open: IsOpen(in)}
+			e = result.Extent{Length: in.Length(), Open: in.Open}
 		}
 		return e
 	}
@@ -36,13 +36,12 @@ func MeasureService(r *result.Result, side result.Side) (s result.Service, ok bo
 
 	// Downtime of about the same length is the same event, and gets one figure.
 	if stop, down := s.Stopped.Length, s.Down.Length; stop > 0 && !Exceeds(down, stop) && !Exceeds(stop, down) {
-		s.Stopped = result.Extent{Length: down, Open: s.Stopped.Open || s.Down.Open}
+		s.Stopped.Length = down
 	}
+
+	s.Down.Open = s.Down.Open || FindOpen(r, side) != nil // what did not recover need not be the longest
 	return s, ok
 }
-
-// IsOpen reports whether the length of an incident is only a lower bound.
-func IsOpen(in *result.Incident) bool { return in.Open || in.Quiet > 0 }
 
 // MeasureWorst returns the worst that a side suffered in any of some runs, by each measure. Slow service counts only
 // where it is notable.

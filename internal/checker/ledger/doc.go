@@ -35,8 +35,8 @@
 // Write stalls of up to two seconds that recur at once and fail no send are one degraded period.
 // The rest of a run is lag if it is read in order, and degraded service otherwise.
 //
-// A write incident is open unless a later success has ended it: on its lane, or on another once the producer has stopped choosing the
-// partition. So is one in which failures recur until the end, although some sends succeed. endings.go has these rules.
+// A write incident is open if the last send of one of its lanes has failed, and so has the final send after the drain (workload.FinalSend).
+// A failed final send without such an incident is open downtime of no length. recovery.go has these rules.
 //
 // A producer that waits for each response is down on all of its partitions while it gets no message through.
 // Lanes that go down together and resume together form one incident, as do lanes that are degraded or lagging at the

@@ -81,6 +81,9 @@ func (l *Ledger) Incidents() (out []result.Incident) {
 	for _, in := range l.incidents(nil) {
 		out = append(out, l.describe(in))
 	}
+	if slices.ContainsFunc(l.h.FinalSends, func(s workload.FinalSend) bool { return s.Failed }) {
+		return l.addFailedFinalSends(out)
+	}
 	return out
 }
 
@@ -135,14 +138,11 @@ func (l *Ledger) incidents(scope Scope) []*incident {
 	})
 }
 
-// failsUntilTheEnd reports whether several sends of an incident or its lanes have failed, and no later success has ended that.
+// failsUntilTheEnd reports whether several sends of an open incident have failed.
 // Messages that were still waiting in a producer when it died, or when the load ended, show no failure.
 func (in *incident) failsUntilTheEnd() bool {
 	var failed int64
 	for _, s := range in.spans {
-		if s.open && s.lane.failedSends.continues {
-			return true
-		}
 		if s.open && !s.worst.dropped && s.worst.id != noMessage {
 			failed += s.failed
 		}
@@ -325,10 +325,14 @@ func (l *Ledger) quietAfter(in *incident) sim.Time {
 		}
 		next = min(next, s.lane.nextDue(in.To))
 	}
-	if next-in.To < settling*in.spans[0].lane.limit {
+	if next < l.run.Duration && next-in.To < settling*in.spans[0].lane.limit {
 		return 0
 	}
-	return next - in.To
+	acked := l.h.Acked
+	if len(acked) == 0 || l.h.Send(acked[len(acked)-1]).Done < in.From+in.spans[0].lane.limit {
+		return max(sim.Millisecond, next-in.To) // its last sends failed in the drain, and only a final send has succeeded since
+	}
+	return max(0, next-in.To)
 }
 
 func (l *Ledger) clientName(side result.Side, client int32) string {

@@ -62,10 +62,13 @@ type lane struct {
 
 	// For writes: writer.queued.
 	queued func(due, from, to sim.Time) bool
-	// Also for writes: writer.nextDue and writer.isBreak, and what tells whether failures have ended.
+	// Also for writes: writer.nextDue and writer.isBreak.
 	nextDue     func(after sim.Time) sim.Time
 	isBreak     func(from, to sim.Time) bool
-	failedSends laneFailures
+	unrecovered bool // see writer.isUnrecovered
+
+	failing      bool     // the last operation was not served
+	failingSince sim.Time // when the first one began after the last that was
 
 	traffic int64
 	spans   []span
@@ -143,6 +146,10 @@ func (n *lane) add(o operation) {
 	if !o.echo || n.traffic == 0 {
 		n.traffic++
 	}
+	if !o.served && !n.failing {
+		n.failingSince = o.begin
+	}
+	n.failing = !o.served
 	if len(n.run) > 0 && n.isBreak != nil && o.begin-n.waited > n.limit && n.isBreak(n.waited, o.begin) {
 		n.endRun(false) // no send has suffered meanwhile, whatever the state of the partition was
 	}

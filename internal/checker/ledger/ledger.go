@@ -53,28 +53,28 @@ type Label struct {
 
 // Ledger is the account of one run.
 type Ledger struct {
-	run      Run
-	h        *workload.History
-	index    *workload.Index
-	outcomes result.Ledger
-	lanes    []*lane // all that carried traffic
-	harms    harms
-	slots    []*lane // those of the lane set that is open, by partition; the last one is for workload.NoPart
+	run        Run
+	h          *workload.History
+	index      *workload.Index
+	outcomes   result.Ledger
+	lanes      []*lane // all that carried traffic
+	harms      harms
+	finalSends []finalSends // by producer
+	slots      []*lane      // those of the lane set that is open, by partition; the last one is for workload.NoPart
 
 	// Indexes of the history, built when they are first needed.
-	missed    [][]*workload.Miss      // by producer
-	errors    map[sim.MsgID]uint16    // into History.Reasons
-	stalls    [][]*span               // by producer; see writeStalls
-	totals    map[party]*total        // see totalOf
-	failures  map[int]*streamFailures // by stream
-	processed [][]processed           // the times of deliveries, by consumer
+	missed    [][]*workload.Miss   // by producer
+	errors    map[sim.MsgID]uint16 // into History.Reasons
+	stalls    [][]*span            // by producer; see writeStalls
+	totals    map[party]*total     // see totalOf
+	processed [][]processed        // the times of deliveries, by consumer
 }
 
 // New accounts for every message of a run. It panics if the outcomes do not add up.
 func New(run Run) *Ledger {
 	l := &Ledger{run: run, h: run.History, index: workload.NewIndex(run.History), slots: make([]*lane, len(run.History.Parts())+1)}
 	l.run.Ended = max(run.Ended, run.Duration)
-	l.failures = map[int]*streamFailures{}
+	l.finalSends = groupFinalSends(l.h)
 	l.outcomes.SLO = result.Seconds(run.SLO)
 	l.harms = harms{h: l.h, byKey: map[harmKey]*harm{}, missed: map[miss]bool{}}
 	for p := range l.h.Producers {

@@ -44,6 +44,7 @@ type load struct {
 	every                 sim.Time
 	delay, process        sim.Time
 	fate                  func(m *message)
+	final                 []workload.FinalSend
 }
 
 func (l load) ledger(findings ...Finding) *Ledger {
@@ -93,6 +94,7 @@ func (l load) ledger(findings ...Finding) *Ledger {
 	for _, e := range events {
 		e.do()
 	}
+	h.FinalSends = l.final
 	return New(Run{History: h, Warmup: 2 * s, Duration: 60 * s, Ended: 200 * s, SLO: s, Findings: findings})
 }
 

@@ -29,7 +29,7 @@ func (w *writer) closeSerial() {
 		}
 
 		// A success elsewhere ends no stall that stands for the failures of this lane.
-		if k := len(stalls) - 1; k >= 0 && n.failedSends.continues && stalls[k].to >= n.lastBad {
+		if k := len(stalls) - 1; k >= 0 && n.unrecovered && n.failing && stalls[k].to >= n.lastBad {
 			stalls[k].open = true
 		}
 	}

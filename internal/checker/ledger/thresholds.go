@@ -16,9 +16,6 @@ const (
 	briefStall = 2 * sim.Second
 	// few messages that wait say little about the state of their partition.
 	few = 3
-	// irregularity is by how much chance can make a gap between failures longer than all before it, in multiples of their mean less the shortest.
-	// If each send picks its partition at random, about one gap in e to this power is that long.
-	irregularity = 7
 	// maxSkew is the most by which one failure reaches its partitions at different times.
 	maxSkew = 3 * sim.Second
 	// Sends were diverted if, within diversionWindow after downtime, divertedSends for each partition all went elsewhere.

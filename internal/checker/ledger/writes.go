@@ -24,10 +24,10 @@ type writer struct {
 	lanes    *laneSet
 	serial   *lane // all of the traffic of a serial producer; otherwise nil
 	unrouted dealer
-	progress progress
-	current  *lane // of the latest send
 	// lastServed is when the latest of the sends so far that were acknowledged was due.
 	lastServed sim.Time
+	// lastRepaired is the same for those that ended the failures of their partition.
+	lastRepaired sim.Time
 	// blackout is the first and last sequence number of the latest series of failed sends without a partition.
 	blackout [2]int
 	acked    []*workload.Send // in order of acknowledgement; see nextAck
@@ -38,7 +38,8 @@ type writer struct {
 // accountWrites goes through everything that fell due for a producer, sent or not, in order of due time.
 func (l *Ledger) accountWrites(producer int) {
 	info := &l.h.Producers[producer]
-	w := writer{Ledger: l, producer: producer, limit: l.run.SLO + info.Delay, blackout: [2]int{-1, -1}, lastServed: distantPast}
+	w := writer{Ledger: l, producer: producer, limit: l.run.SLO + info.Delay, blackout: [2]int{-1, -1}}
+	w.lastServed, w.lastRepaired = distantPast, distantPast
 	w.lanes = l.newLaneSet(lane{side: result.WriteSide, owner: producer, limit: w.limit, queued: w.queued, nextDue: w.nextDue, isBreak: w.isBreak})
 	w.lull = w.measureLull()
 	if info.Serial {
@@ -70,6 +71,9 @@ func (l *Ledger) accountWrites(producer int) {
 	w.lanes.close(w.closeLane)
 	if w.serial != nil {
 		w.closeSerial()
+	}
+	for _, n := range w.lanes.list {
+		n.closeRecovered()
 	}
 	w.lanes.markAbsent(int32(producer), info.AbsentSince)
 }
@@ -181,7 +185,9 @@ func (w *writer) send(id sim.MsgID, s *workload.Send) {
 	if w.serial != nil {
 		w.serial.add(op)
 	}
-	w.noteOutcome(own, &op, op.served && s.FirstPart() == s.Part)
+	if op.served && own.failing {
+		w.lastRepaired = s.Due
+	}
 	own.add(op)
 	if !op.served && w.boundsBlackout(int(id.Seq())) {
 		op.echo = true

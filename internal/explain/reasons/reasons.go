@@ -56,6 +56,11 @@ func New(run Run, r *result.Result) *Explainer {
 func (s *Explainer) Incidents() (defects []string) {
 	for i := range s.r.Incidents {
 		in := &s.r.Incidents[i]
+		if in.IsFinalSend() {
+			s.explainFinalSends(in)
+			continue
+		}
+
 		wait.Widen(s.Sampled, in, s.r.Incidents)
 		var groups []result.PartitionReasons
 		for _, p := range wait.Propose(s.ev, in) {
@@ -76,6 +81,38 @@ func (s *Explainer) Incidents() (defects []string) {
 		}
 	}
 	return defects
+}
+
+// explainFinalSends fills in the reasons of an incident that only the final sends show.
+func (s *Explainer) explainFinalSends(in *result.Incident) {
+	var groups []result.PartitionReasons
+	index := s.Sampled.Index()
+	producers := index.Producers(in.Clients...)
+	for _, part := range index.Parts(in.Partitions...) {
+		var cause blocker.Cause
+		for i := 0; i < len(producers) && !cause.Found(); i++ {
+			cause = s.Sampled.Final[sample.Lane{Client: producers[i], Part: part}]
+		}
+		if !cause.Found() {
+			continue
+		}
+
+		why := s.reason(cause, timeOf(in.From), timeOf(in.To))
+		i := slices.IndexFunc(groups, func(g result.PartitionReasons) bool { return g.Reasons[0].Text == why.Text })
+		if i < 0 {
+			i = len(groups)
+			groups = append(groups, result.PartitionReasons{Reasons: []result.Reason{why}})
+		}
+		groups[i].Partitions = append(groups[i].Partitions, s.partitionName(part))
+	}
+
+	slices.SortStableFunc(groups, func(a, b result.PartitionReasons) int { return len(b.Partitions) - len(a.Partitions) })
+	if len(groups) > 0 {
+		in.Reasons = groups[0].Reasons
+	}
+	if len(groups) > 1 {
+		in.ByPartition = groups
+	}
 }
 
 // decide returns the reasons of an incident on the partitions of one proposal.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -23,7 +24,9 @@ type Evidence struct {
 	// Log has the main cause of each wait, and Concurrent an independent one that held besides it.
 	Log, Concurrent Log
 	// Failures has the causes at the instants at which sends failed.
-	Failures  Log
+	Failures Log
+	// Final has the causes of final sends that failed. With many of them, it has those of the first.
+	Final     map[Lane]blocker.Cause
 	Producers []Producer
 	// Retries has the further attempts of the sends that went to another partition.
 	Retries map[sim.MsgID][]Retry

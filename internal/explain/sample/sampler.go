@@ -396,6 +396,28 @@ func (s *Sampler) NoteFailedSend(id sim.MsgID) {
 	s.Failures[k] = append(spans, Span{Cause: c, From: now, To: now + 1, Seen: now})
 }
 
+// NoteFinalSends records what blocks the final sends that have failed.
+func (s *Sampler) NoteFinalSends() {
+	if s.finder == nil || s.run.LedgerOnly {
+		return
+	}
+
+	s.Final = map[Lane]blocker.Cause{}
+	for _, send := range s.History.FinalSends {
+		if !send.Failed || len(s.Final) >= maxLanes {
+			continue
+		}
+		parts := []uint32{send.Part}
+		if send.Part == workload.NoPart {
+			parts = spread(s.Index().PartsOf(s.History.Producers[send.Producer].Stream))
+		}
+		for _, part := range parts {
+			k := Lane{Client: send.Producer, Part: part}
+			s.Final[k] = s.causeOf(k)
+		}
+	}
+}
+
 // stillHolds reports whether the cause of the last failed send can stand for one that fails now.
 func (s *Sampler) stillHolds(x *Span) bool {
 	events := s.run.World.Trace.Events

@@ -147,6 +147,8 @@ func resumed(who i18n.Text, length result.Number) i18n.Text {
 func (b *builder) stall(in *result.Incident, who i18n.Text) i18n.Text {
 	duration := Length(in.Length())
 	switch {
+	case in.IsFinalSend():
+		return i18n.Textf("%s did not recover: a test send after the load fails", who)
 	case in.Open && in.Side == result.WriteSide && !b.run.External:
 		return i18n.Textf("%s are down for at least %s and have not recovered by the end of the last send", who, duration)
 	case in.Open && timeOf(in.To) < b.run.Ended-transition:

@@ -38,6 +38,30 @@ func partitionForKey(key []byte, partitions int) int32 {
 // keyBytes is a key of the workload as IntegerSerializer writes it.
 func keyBytes(key int32) []byte { return binary.BigEndian.AppendUint32(nil, uint32(key)) }
 
+// Choices implements models.Chooser. Messages without a key avoid the partitions that have no leader, unless none has one.
+func (p *Producer) Choices(keys int) (partitions []int32) {
+	if keys == 0 {
+		partitions = p.sticky.available(p, nil)
+	}
+	if len(partitions) > 0 {
+		return partitions
+	}
+
+	reached := make([]bool, len(p.queues))
+	for key, left := 0, len(reached); key < keys && left > 0; key++ {
+		if i := partitionForKey(keyBytes(int32(key)), len(reached)); !reached[i] {
+			reached[i] = true
+			left--
+		}
+	}
+	for i := range reached {
+		if reached[i] || keys == 0 {
+			partitions = append(partitions, int32(i))
+		}
+	}
+	return partitions
+}
+
 // sticky is BuiltInPartitioner (KIP-794): messages without a key go to one partition until batch.size
 // bytes were produced to it, then to another, drawn at random; with adaptive partitioning the shorter
 // a partition's queue, the likelier it is.

@@ -268,6 +268,19 @@ func (p *Producer) choose(m *models.Message) int32 {
 	return int32(p.turn-1) % n
 }
 
+// Choices implements models.Chooser.
+func (p *Producer) Choices(keys int) (partitions []int32) {
+	if p.cfg.Exchange != "" || p.cfg.Key != "" {
+		return nil
+	}
+	for i := range p.queues {
+		if keys == 0 || i < keys {
+			partitions = append(partitions, int32(i))
+		}
+	}
+	return partitions
+}
+
 // confirmed ends one publish, or with multiple every one up to the tag (confirms.md).
 func (p *Producer) confirmed(tag uint64, multiple, nack bool) {
 	if !multiple {

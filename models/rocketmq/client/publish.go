@@ -79,6 +79,19 @@ func (p *publish) inTurn() outlet {
 	return p.queues[int(p.next&^(1<<31))%len(p.queues)]
 }
 
+// Choices implements models.Chooser. It includes the queues of an isolated broker, which is tried again sooner or later.
+func (p *Producer) Choices(keys int) (partitions []int32) {
+	if !p.pub.ok() {
+		return nil
+	}
+	for i, q := range p.pub.queues {
+		if keys == 0 || i < keys {
+			partitions = append(partitions, p.cluster.Partition(p.spec.Stream, q.name, q.queue))
+		}
+	}
+	return partitions
+}
+
 // choose is MQFaultStrategy.selectOneMessageQueue.
 func (p *Producer) choose(pub *publish, last *brokerGroup) outlet {
 	now := p.proc.Now()

@@ -28,10 +28,17 @@ type client struct {
 	ready    bool
 	open     map[sim.MsgID]bool // sends without an answer
 
-	// A consumer has the numbers of its stream and group, and the partitions that its group has assigned to it.
-	stream, group int
-	assigned      []string
-	heartbeat     sim.Time // of a RocketMQ consumer
+	stream int
+
+	// A producer has its number, and the partitions that it could choose when it was last asked.
+	index   int
+	choices []string
+	asked   bool // it has not responded yet
+
+	// A consumer has the number of its group, and the partitions that its group has assigned to it.
+	group     int
+	assigned  []string
+	heartbeat sim.Time // of a RocketMQ consumer
 }
 
 // bufferingClient is a Kafka producer, whose library limits what is in flight.
@@ -41,7 +48,9 @@ func (bufferingClient) LimitsBuffer() {}
 
 // NewProducer implements models.Cluster.
 func (r *run) NewProducer(spec *models.ProducerSpec, sink models.ProducerSink) models.Producer {
-	c := &client{process: process{run: r}, config: r.spec.ProducerConfig(spec), producer: sink, open: map[sim.MsgID]bool{}}
+	c := &client{process: process{run: r}, config: r.spec.ProducerConfig(spec), producer: sink, open: map[sim.MsgID]bool{},
+		index: spec.Index, stream: spec.Stream}
+	r.producers = append(r.producers, c)
 	if r.spec.System.Model == "kafka" {
 		return bufferingClient{c}
 	}
@@ -88,7 +97,8 @@ func (c *client) Send(m models.Message) bool {
 		return false
 	}
 	send := agent.New("send", "id", uint64(m.ID), "size", m.Size)
-	if m.Partition >= 0 {
+	inTurn := m.Movable && c.run.spec.System.Model == "rocketmq" // only then does its library retry on other queues
+	if m.Partition >= 0 && !inTurn {
 		send.Set("partition", c.run.spec.Partitions[m.Stream][m.Partition])
 	}
 	if m.Key >= 0 {
@@ -119,6 +129,8 @@ func (c *client) receive(line string) {
 		}
 	case "assigned":
 		c.ready, c.assigned = !c.stopping, m.List("partitions")
+	case "choices":
+		c.choices, c.asked = m.List("partitions"), false
 	case "blocked":
 		c.ready = false
 	case "sent":

@@ -91,7 +91,8 @@ func (r *run) kept(m agent.Message) {
 	}
 
 	r.final.seen[key], r.final.advanced = true, r.world.Now()
-	if stream, partition := r.spec.Locate(name); id != agent.ProbeID {
+	isFinalSend := r.finalSends.NoteRead(sim.MsgID(id))
+	if stream, partition := r.spec.Locate(name); id != agent.ProbeID && !isFinalSend {
 		r.driver.History().AuditRead(stream, partition, offset, sim.MsgID(id), id >= 0)
 	}
 }

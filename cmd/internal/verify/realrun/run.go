@@ -46,6 +46,9 @@ type run struct {
 	operator operator
 	final    finalRead
 
+	finalSends *workload.FinalSends
+	producers  []*client // all their incarnations
+
 	consumers []*client            // all their incarnations
 	heard     map[reading]bool     // has had a delivery, since probe last cleared this
 	unread    map[reading][]period // see watchReads
@@ -83,6 +86,7 @@ func Run(sc *scenarios.Scenario, spec *product.Cluster, m Machine, progress func
 			return nil, r.err
 		}
 	}
+	r.finalSends.Record()
 	r.check()
 	return &r.out, nil
 }
@@ -205,6 +209,7 @@ func (r *run) drain() {
 		return !r.booting() && !slices.ContainsFunc(r.injector.Windows, func(w *faults.Window) bool { return w.Operation && !w.Answered })
 	})
 	r.await(settleLimit, r.settled) // if it does not settle, the final read shows whether that matters
+	r.sendFinal()
 	r.driver.Finish()
 	r.injector.Finish()
 }

@@ -48,10 +48,15 @@ public class KafkaAgent extends Agent {
             emit("started");
             attempt(() -> producer.partitionsFor(config.get("topic")));
             emit("ready");
-            for (Message m; (m = commands.take()).verb().equals("send"); ) {
+            for (Message m; !(m = commands.take()).verb().equals("stop"); ) {
+                if (m.verb().equals("choices")) {
+                    int keys = Integer.parseInt(m.get("keys"));
+                    attempt(() -> reportChoices(producer.partitionsFor(config.get("topic")), keys));
+                    continue;
+                }
                 String id = m.get("id");
                 Integer partition = m.get("partition").isEmpty() ? null : partition(m.get("partition")).partition();
-                byte[] key = m.get("key").isEmpty() ? null : ByteBuffer.allocate(4).putInt(Integer.parseInt(m.get("key"))).array();
+                byte[] key = m.get("key").isEmpty() ? null : key(Integer.parseInt(m.get("key")));
                 var blocked = timer.schedule(() -> emit("blocked"), 100, TimeUnit.MILLISECONDS);
                 producer.send(new ProducerRecord<>(config.get("topic"), partition, key, m.body()), (r, e) -> emit("sent", "id", id,
                     "partition", r.topic() + "-" + r.partition(), "offset", r.offset(), "error", e == null ? "" : e.getClass().getSimpleName()));
@@ -60,6 +65,17 @@ public class KafkaAgent extends Agent {
                 emit("ready");
             }
         }
+    }
+
+    private static byte[] key(int number) { return ByteBuffer.allocate(4).putInt(number).array(); }
+
+    /** Reports the partitions that the default partitioner can choose for so many keys, or for messages without one. */
+    private void reportChoices(List<PartitionInfo> all, int keys) {
+        boolean anyLed = all.stream().anyMatch(p -> p.leader() != null);
+        IntStream chosen = keys > 0
+            ? IntStream.range(0, keys).map(k -> Utils.toPositive(Utils.murmur2(key(k))) % all.size())
+            : all.stream().filter(p -> p.leader() != null || !anyLed).mapToInt(PartitionInfo::partition);
+        emit("choices", "partitions", chosen.distinct().sorted().mapToObj(p -> config.get("topic") + "-" + p).collect(Collectors.joining(",")));
     }
 
     @Override

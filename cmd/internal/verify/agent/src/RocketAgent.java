@@ -5,6 +5,7 @@ import java.util.*;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.rocketmq.client.ClientConfig;
+import org.apache.rocketmq.client.common.ThreadLocalIndex;
 import org.apache.rocketmq.client.consumer.*;
 import org.apache.rocketmq.client.consumer.listener.*;
 import org.apache.rocketmq.client.consumer.rebalance.AllocateMessageQueueAveragely;
@@ -88,10 +89,23 @@ public class RocketAgent extends Agent {
         while (true) {
             Message m = commands.take();
             if (m.verb().equals("stop")) break;
-            if (config.get("mode").equals("sync")) spawn(() -> send(producer, m));
+            if (m.verb().equals("choices")) reportChoices(producer, Integer.parseInt(m.get("keys")));
+            else if (config.get("mode").equals("sync")) spawn(() -> send(producer, m));
             else send(producer, m);
         }
         producer.shutdown();
+    }
+
+    /** Reports the queues of the producer's route, and makes its next sends take them in turn. Each thread would begin anywhere. */
+    private void reportChoices(DefaultMQProducer producer, int keys) {
+        var route = producer.getDefaultMQProducerImpl().getTopicPublishInfoTable().get(config.get("topic"));
+        List<MessageQueue> queues = route == null ? List.of() : route.getMessageQueueList();
+        var turn = new AtomicInteger();
+        if (route != null) route.setSendWhichQueue(new ThreadLocalIndex() {
+            @Override
+            public int incrementAndGet() { return turn.getAndIncrement(); }
+        });
+        emit("choices", "partitions", String.join(",", queues.stream().limit(keys > 0 ? keys : queues.size()).map(RocketAgent::name).toList()));
     }
 
     private void send(DefaultMQProducer producer, Message m) {

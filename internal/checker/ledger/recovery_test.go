@@ -8,12 +8,13 @@ import (
 	"github.com/stretchr/testify/assert"
 
 	objections "github.com/mqsim/mqsim/internal/checker/impact"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 )
 
 func TestOutagesThatRecurUntilTheEndStayDowntime(t *testing.T) {
-	l := load{every: 2 * s, fate: func(m *message) {
+	l := load{every: 2 * s, final: []workload.FinalSend{{Failed: true}}, fate: func(m *message) {
 		if m.due%(12*s) < 8*s {
 			m.fail()
 		}
@@ -24,7 +25,27 @@ func TestOutagesThatRecurUntilTheEndStayDowntime(t *testing.T) {
 	assert.Contains(t, objections.ListKinds(r), objections.WritesUnrecovered)
 }
 
+func isUnrecovered(l load) bool {
+	r := &result.Result{Ledger: &result.Ledger{}, Incidents: Merge(l.ledger().Incidents())}
+	return slices.Contains(objections.ListKinds(r), objections.WritesUnrecovered)
+}
+
+func TestAFailedFinalSendOpensTheDowntimeOfItsPartition(t *testing.T) {
+	final := []workload.FinalSend{{Part: 0, Failed: true}, {Part: 1}}
+	dead := load{partitions: 2, final: final, fate: func(m *message) {
+		if m.due >= 10*s && m.partition == 0 {
+			m.fail()
+			m.answer.FirstTry = 1
+		}
+	}}
+	assert.Equal(t, []string{"write down 10.0..60.0 t0-0 50% open"}, show(dead.ledger().Incidents()))
+
+	unnoticed := load{partitions: 2, final: final, fate: func(*message) {}}
+	assert.Equal(t, []string{"write down 200.0..200.0 t0-0 50% open"}, show(unnoticed.ledger().Incidents()))
+}
+
 // Each case describes the fate of a send by its number, out of 60 or more, so the right answer is the same at every rate.
+// The final sends decide, whatever the load shows. Without them, as in a served session, the last sends do.
 //
 //nolint:gocyclo // a flat table of cases
 func TestWhetherWritesHaveRecovered(t *testing.T) {
@@ -37,7 +58,7 @@ func TestWhetherWritesHaveRecovered(t *testing.T) {
 	for name, c := range map[string]struct {
 		partitions int
 		fate       func(m *message, i, of int)
-		recovered  bool
+		recovered  bool // without final sends
 	}{
 		"one of three partitions is dead": {3, func(m *message, i, _ int) {
 			if i >= 10 && m.partition == 0 {
@@ -45,13 +66,13 @@ func TestWhetherWritesHaveRecovered(t *testing.T) {
 			}
 		}, false},
 		"a sticky producer keeps returning to a dead partition": {3, func(m *message, i, of int) {
-			moveTo(m, i/min(16, of/15)%3)
+			moveTo(m, i/min(8, of/15)%3)
 			if i >= 10 && m.partition == 0 {
 				refuse(m)
 			}
 		}, false},
 		"a producer gives up on a dead partition": {3, func(m *message, i, of int) {
-			if i >= of-10 {
+			if i >= of-35 {
 				moveTo(m, 1+i%2)
 			} else if i >= 10 && m.partition == 0 {
 				refuse(m)
@@ -59,7 +80,7 @@ func TestWhetherWritesHaveRecovered(t *testing.T) {
 		}, true},
 		"a producer avoids a dead partition, but keeps trying it": {3, func(m *message, i, of int) {
 			moveTo(m, 1+i%2)
-			if i%(of/6) == 2 {
+			if i%10 == 2 {
 				moveTo(m, 0)
 				refuse(m)
 			}
@@ -96,9 +117,9 @@ func TestWhetherWritesHaveRecovered(t *testing.T) {
 			if i%4 < 3 {
 				refuse(m)
 			}
-		}, false},
-		"one of four sends is refused": {1, func(m *message, i, _ int) {
-			if i%4 == 0 {
+		}, true},
+		"one of four sends is refused, and so are the last two": {1, func(m *message, i, of int) {
+			if i%4 == 0 || i >= of-2 {
 				refuse(m)
 			}
 		}, false},
@@ -106,14 +127,14 @@ func TestWhetherWritesHaveRecovered(t *testing.T) {
 			if i%min(40, of/15) == 0 {
 				refuse(m)
 			}
-		}, false},
+		}, true},
 		"every other send to a dead partition is stored elsewhere": {2, func(m *message, i, _ int) {
 			if i >= 10 && i%4 == 0 {
 				refuse(m)
 			} else if i >= 10 && m.partition == 0 {
 				m.answer.FirstTry, m.answer.Partition = 1, 1
 			}
-		}, false},
+		}, true},
 		"refusals end long after an earlier outage": {1, func(m *message, i, of int) {
 			if (i > of/20 && i < of/8) || (i%2 == 0 && i > of/2 && i < of/10*9) {
 				refuse(m)
@@ -133,8 +154,11 @@ func TestWhetherWritesHaveRecovered(t *testing.T) {
 		for _, every := range []sim.Time{s, 500 * ms, 50 * ms, 10 * ms} {
 			t.Run(fmt.Sprint(name, "/", every), func(t *testing.T) {
 				l := load{partitions: c.partitions, every: every, fate: func(m *message) { c.fate(m, int(m.due/every), int(60*s/every)) }}
-				r := &result.Result{Ledger: &result.Ledger{}, Incidents: Merge(l.ledger().Incidents())}
-				assert.Equal(t, c.recovered, !slices.Contains(objections.ListKinds(r), objections.WritesUnrecovered), show(r.Incidents))
+				assert.Equal(t, !c.recovered, isUnrecovered(l), show(l.ledger().Incidents()))
+				for _, failed := range []bool{false, true} {
+					l.final = []workload.FinalSend{{Part: 0, Failed: failed}}
+					assert.Equal(t, failed, isUnrecovered(l))
+				}
 			})
 		}
 	}

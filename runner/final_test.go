@@ -1,0 +1,129 @@
+package runner
+
+import (
+	"fmt"
+	"os"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/checker/impact"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/scenarios"
+)
+
+func runText(t *testing.T, text []byte, seeds ...uint64) []*result.Result {
+	sc, problems := scenarios.Load("recovery.yaml", text)
+	require.Empty(t, problems)
+	f, err := Run(t.Context(), Options{Scenarios: []*scenarios.Scenario{sc}, Seeds: seeds})
+	require.NoError(t, err)
+	return f.Results
+}
+
+// assertRecovery checks that the problem, the table's mark and the incidents agree, and that a failure has a cause.
+func assertRecovery(t *testing.T, r *result.Result, recovered bool) {
+	name := fmt.Sprint(r.System, ", seed ", r.Seed)
+	writes, _ := impact.MeasureService(r, result.WriteSide)
+	assert.Equal(t, !recovered, slices.Contains(impact.ListKinds(r), impact.WritesUnrecovered), name)
+	assert.Equal(t, !recovered, writes.Down.Open || writes.Stopped.Open, name)
+	if open := impact.FindOpen(r, result.WriteSide); open != nil {
+		require.NotEmpty(t, open.Reasons, name)
+		assert.NotEqual(t, "unknown", open.Reasons[0].Blocker, name)
+	}
+}
+
+func TestTheFinalSendsDecideWhetherWritesRecovered(t *testing.T) {
+	tenSeeds := []uint64{1, 2, 3, 4, 5, 6, 7, 8, 9, 10}
+	for name, c := range map[string]struct {
+		seeds     []uint64
+		recovered bool
+	}{"dead-at-the-end": {nil, false}, "sticky": {tenSeeds, false}, "few-sends": {tenSeeds, true}} {
+		t.Run(name, func(t *testing.T) {
+			text, err := os.ReadFile("testdata/recovery/" + name + ".yaml")
+			require.NoError(t, err)
+			for _, r := range runText(t, text, c.seeds...) {
+				assertRecovery(t, r, c.recovered)
+			}
+		})
+	}
+}
+
+// All 50 messages are sent and read before the brokers fail, so the final sends alone can tell the runs apart.
+func TestFinalSendsInEverySendMode(t *testing.T) {
+	for name, c := range map[string]struct{ system, producer string }{
+		"Kafka, sync":            {`kafka: {version: "4.4", brokers: 3}`, "send: sync"},
+		"Kafka, one-way":         {`kafka: {version: "4.4", brokers: 3}`, "send: oneway"},
+		"Kafka, acks=0":          {`kafka: {version: "4.4", brokers: 3, producer: {acks: 0}}`, "keys: 2"},
+		"Kafka, transactions":    {`kafka: {version: "4.4", brokers: 3, producer: {transactional.id: t}}`, "route: each"},
+		"RocketMQ, sync":         {`rocketmq: {version: "5.5"}`, "send: sync"},
+		"RocketMQ, async":        {`rocketmq: {version: "5.5"}`, "keys: 2"},
+		"RocketMQ, one-way":      {`rocketmq: {version: "5.5"}`, "send: oneway"},
+		"RabbitMQ, no confirms":  {`rabbitmq: {version: "4.3", producer: {confirms: false}}`, "keys: 2"},
+		"RabbitMQ, transactions": {`rabbitmq: {version: "4.3", producer: {confirms: false, tx: true}}`, "send: sync"},
+	} {
+		for _, consumers := range []string{"[{count: 1}]", "[]"} {
+			for fault, recovered := range map[string]bool{"duration: 1s": true, "permanent: true": false} {
+				t.Run(fmt.Sprint(name, "/", consumers, "/", fault), func(t *testing.T) {
+					r := runText(t, fmt.Appendf(nil, `
+name: modes
+duration: 12s
+systems: {%s}
+streams: [{name: t, partitions: 3, producers: [{rate: [{from: 0s, rate: 10}, {from: 5s, rate: 0}], %s}], consumers: %s}]
+faults: [{at: 8s, action: pause, selector: brokers, mode: all, %s}]`, c.system, c.producer, consumers, fault))[0]
+
+					assertRecovery(t, r, recovered)
+					assert.Equal(t, result.Int(50), r.Metrics["attempted"])
+					assert.Equal(t, result.Int(50), r.Metrics["acked"])
+					assert.Zero(t, r.Metrics["write_downtime"]+r.Metrics["failed_sends"]+r.Metrics["phantom"]+r.Metrics["duplicates"])
+				})
+			}
+		}
+	}
+}
+
+// The producer's metadata can be older than the failure. Its send then fails, but it will not choose that partition again.
+func TestAPartitionThatNoProducerChoosesIsNoProblem(t *testing.T) {
+	for producer, recovered := range map[string]bool{"count: 1": true, "keys: 50": false} {
+		r := runText(t, fmt.Appendf(nil, `
+name: avoided
+duration: 10s
+systems: {kafka: {version: "4.4", brokers: 3, topic: {replication.factor: 1}}}
+streams: [{name: t, partitions: 6, producers: [{rate: [{from: 0s, rate: 10}, {from: 5s, rate: 0}], %s}], consumers: [{count: 1}]}]
+faults: [{at: 8s, action: kill, selector: broker-2, permanent: true}]`, producer))[0]
+		assertRecovery(t, r, recovered)
+	}
+}
+
+// The leader moves while the producer is idle, so its first send goes to the wrong broker, and is not retried.
+func TestOldMetadataIsNoProblem(t *testing.T) {
+	for _, settings := range []string{"acks: 0", "retries: 0, enable.idempotence: false"} {
+		r := runText(t, fmt.Appendf(nil, `
+name: idle
+duration: 30s
+systems: {kafka: {version: "4.4", brokers: 3, producer: {%s}}}
+streams: [{name: t, partitions: 3, producers: [{rate: [{from: 0s, rate: 10}, {from: 5s, rate: 0}]}], consumers: [{count: 1}]}]
+faults: [{at: 8s, action: pause, selector: broker-2, duration: 15s}]`, settings))[0]
+		assertRecovery(t, r, true)
+	}
+}
+
+func TestFinalSendsLeaveTheTraceAsItIs(t *testing.T) {
+	text, err := os.ReadFile("testdata/recovery/dead-at-the-end.yaml")
+	require.NoError(t, err)
+	sc, problems := scenarios.Load("recovery.yaml", text)
+	require.Empty(t, problems)
+
+	for _, sys := range sc.Systems {
+		with, err := execute(sc, sys, 1, "", nil)
+		require.NoError(t, err)
+		without, err := prepare(manner{}, sc, sys, 1, "", nil)
+		require.NoError(t, err)
+		without.run()
+
+		require.NotEmpty(t, with.driver.History().FinalSends)
+		assert.Equal(t, without.hash(), with.hash())
+		assert.Len(t, with.w.Trace.Events, len(without.w.Trace.Events))
+	}
+}
