@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/checker/impact"
+	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -47,6 +48,18 @@ func TestTheFinalSendsDecideWhetherWritesRecovered(t *testing.T) {
 				assertRecovery(t, r, c.recovered)
 			}
 		})
+	}
+}
+
+func TestTheExplanationTellsAFailedFinalSend(t *testing.T) {
+	text, err := os.ReadFile("testdata/recovery/dead-at-the-end.yaml")
+	require.NoError(t, err)
+	for _, r := range runText(t, text) {
+		block := summary.ComposeAlone(r)
+		assert.Contains(t, block.Heading.En, "writes did not recover")
+		require.Len(t, block.Lines, 1)
+		assert.Equal(t, "at the end", block.Lines[0].Figure.En)
+		assert.Contains(t, block.Lines[0].Cause.En, "down")
 	}
 }
 

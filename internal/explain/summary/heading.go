@@ -102,11 +102,19 @@ func (c *composer) wordDowntime(r *result.Result) result.Text {
 	}
 
 	text := wordOutage(result.WriteSide, writes, writesOpen)
+	if in := impact.FindOpen(r, result.WriteSide); in != nil && in.IsFinalSend() && isTotal(in) {
+		text = i18n.Textf(unrecovered, sideNames[result.WriteSide].Text())
+	}
 	isWorse := impact.Exceeds(measureDowntime(reads), measureDowntime(writes)) || impact.Exceeds(reads.Stopped.Length, writes.Stopped.Length)
 	if readsOpen || isWorse {
 		text = i18n.Chain(semicolon, text, wordOutage(result.ReadSide, reads, readsOpen))
 	}
 	return cmp.Or(i18n.Chain(semicolon, text, slow), wordNoDowntime(r))
+}
+
+// isTotal reports whether an incident has all partitions and all clients of its side.
+func isTotal(in *result.Incident) bool {
+	return len(in.Partitions) == in.PartitionsOf && len(in.Clients) == in.ClientsOf
 }
 
 // wordNoDowntime is for a run without any. It is zero if the run cannot tell, and has the failed sends if these are all that happened.

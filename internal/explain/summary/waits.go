@@ -274,7 +274,9 @@ func (w *wait) word(r *result.Result) result.BlockLine {
 	}
 
 	figure := wordPeriod(period)
-	if slices.ContainsFunc(w.pieces, func(p piece) bool { return p.incident.Open && p.incident.To == period[1] }) {
+	if first.incident.IsFinalSend() { // no message shows when it began
+		figure = i18n.T("at the end")
+	} else if slices.ContainsFunc(w.pieces, func(p piece) bool { return p.incident.Open && p.incident.To == period[1] }) {
 		figure = i18n.Textf("from %s s", period[0].Fixed(0))
 	}
 	what := i18n.Chain(brackets, w.chooseLabel(r).Text(), w.wordWhom(r))
