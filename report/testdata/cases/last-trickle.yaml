@@ -7,6 +7,6 @@ streams:
   - {name: t, producers: [{rate: [{from: 0s, rate: 100}, {from: 20s, rate: 0}], retries: 2, request.timeout.ms: 5000, batch.size: 1000000}], consumers: [{count: 1}]}
 faults: [{at: 0s, action: bandwidth, between: [producers, brokers], rate: 400Kbit}]
 x-must:
-  - {side: write, kind: down, open: true, rule: common.bandwidth-limit}
+  - {side: write, kind: down, quiet: true, rule: common.bandwidth-limit}
 x-must-not:
   - {side: write, kind: down, entry: resumed}

@@ -1,4 +1,4 @@
-# The consumer takes 5 of 20 messages a second, so the full queue refuses the others until the end.
+# The consumer takes 5 of 20 messages a second, so the full queue refuses the others until the load ends. It then takes messages again.
 name: refused-until-the-end
 duration: 40s
 systems:
@@ -10,5 +10,7 @@ streams:
     consumers: [{process: 200ms, prefetch: 1}]
 x-view: report
 x-must:
-  - {side: write, kind: degraded, open: true, length: 38..40}
-  - {text: "writes had not recovered at the end"}
+  - {side: write, kind: degraded, failed: 550..600, length: 38..40}
+x-must-not:
+  - {side: write, open: true}
+  - {text: "recover"}
