@@ -189,8 +189,6 @@ type Message struct {
 	Partition int32 // -1: the library chooses
 	Key       int32 // -1: none; else one of N ordered keys
 	Size      uint32
-	// Movable says that Partition holds only for the first attempt, as if the library had chosen it.
-	Movable bool
 }
 
 // Outcome is what the application was told.

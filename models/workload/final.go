@@ -124,7 +124,6 @@ func (q *finalQueue) plan(wants func(part uint32) bool) {
 	}
 
 	m := q.plain
-	m.Movable = !q.apart
 	if q.group.Keys > 0 {
 		m.Key = 0 // a compacted topic needs one
 	}
@@ -185,12 +184,9 @@ func (f *FinalSends) answer(s *finalSend, a models.Answer) {
 	f.open--
 	f.heard = f.d.w.Now()
 
-	switch info := &f.d.h.Producers[s.Producer]; {
+	switch {
 	case a.Outcome != models.Acked:
-		if a.FirstTry > 0 { // a real library may have begun with another queue
-			s.Part = f.d.h.Part(info.Stream, a.FirstTry-1)
-		}
-	case info.Unconfirmed && !s.read:
+	case f.d.h.Producers[s.Producer].Unconfirmed && !s.read:
 		s.sent = true
 		f.unseen++
 	default:

@@ -97,8 +97,7 @@ func (c *client) Send(m models.Message) bool {
 		return false
 	}
 	send := agent.New("send", "id", uint64(m.ID), "size", m.Size)
-	inTurn := m.Movable && c.run.spec.System.Model == "rocketmq" // only then does its library retry on other queues
-	if m.Partition >= 0 && !inTurn {
+	if m.Partition >= 0 {
 		send.Set("partition", c.run.spec.Partitions[m.Stream][m.Partition])
 	}
 	if m.Key >= 0 {

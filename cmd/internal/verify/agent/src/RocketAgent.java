@@ -5,7 +5,6 @@ import java.util.*;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.rocketmq.client.ClientConfig;
-import org.apache.rocketmq.client.common.ThreadLocalIndex;
 import org.apache.rocketmq.client.consumer.*;
 import org.apache.rocketmq.client.consumer.listener.*;
 import org.apache.rocketmq.client.consumer.rebalance.AllocateMessageQueueAveragely;
@@ -96,15 +95,10 @@ public class RocketAgent extends Agent {
         producer.shutdown();
     }
 
-    /** Reports the queues of the producer's route, and makes its next sends take them in turn. Each thread would begin anywhere. */
+    /** Reports the queues of the producer's route that so many keys reach, or all of them. */
     private void reportChoices(DefaultMQProducer producer, int keys) {
         var route = producer.getDefaultMQProducerImpl().getTopicPublishInfoTable().get(config.get("topic"));
         List<MessageQueue> queues = route == null ? List.of() : route.getMessageQueueList();
-        var turn = new AtomicInteger();
-        if (route != null) route.setSendWhichQueue(new ThreadLocalIndex() {
-            @Override
-            public int incrementAndGet() { return turn.getAndIncrement(); }
-        });
         emit("choices", "partitions", String.join(",", queues.stream().limit(keys > 0 ? keys : queues.size()).map(RocketAgent::name).toList()));
     }
 
