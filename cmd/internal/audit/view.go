@@ -316,8 +316,11 @@ func (f *findingView) text(t translator) string {
 }
 
 func (t translator) downtime(n result.Number) string {
-	if n == 0 {
+	switch {
+	case n == 0:
 		return t.say("none")
+	case n.Cmp(result.Int(1)) < 0: // a handover would be rounded to zero
+		return t.say("%s s", n.Fixed(2))
 	}
 	return t.in(duration(n))
 }
