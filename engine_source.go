@@ -10,7 +10,7 @@ import "embed"
 //
 //go:embed go.mod
 //go:embed faults/*[^t].go faults/host.go faults/part.go
-//go:embed internal/advice/*[^t].go internal/advice/environment.go
+//go:embed internal/advice/*[^t].go
 //go:embed internal/advice/migration/*[^t].go
 //go:embed internal/advice/spelling/*[^t].go
 //go:embed internal/base/credential/*[^t].go

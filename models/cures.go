@@ -24,15 +24,16 @@ type Cure struct {
 	// Needs, if set, limits it to runs that show one of these: the cause of a loss, the blocker of an incident, or a
 	// rule or a setting that a reason names.
 	Needs []string
-	// Removes is the ID of a cause that it removes, and before whose other mitigations it comes. It is tried without that cause too.
-	Removes string
-	// Together says that all changes are advised even if the run needs only the first; the note says why.
+	// Causes are further ones for which a report reruns it, beside its Needs and those that name a setting which it changes.
+	// They are named as in Needs, or by a metric for every cause of that metric.
+	Causes []string
+	// Together says that an audit advises all changes even if its runs need only the first; the note says why.
 	Together bool
-	// Drops says that it gives up the messages that a consumer always fails to process, so their loss is no objection.
+	// Drops says that it gives up the messages that a consumer always fails to process, so skipping them is no new loss.
 	Drops bool
-	// LastResort says that it is tried only after the other mitigations of all problems, as it only adds capacity or gives up a guarantee.
+	// LastResort says that it is tried only after the other mitigations, as it only adds capacity or gives up a guarantee.
 	LastResort bool
-	// RaisesLimit says that it only moves a limit beyond what the run needs. Under a lasting overload it is advised last.
+	// RaisesLimit says that it only moves a limit beyond what the run needs.
 	RaisesLimit bool
 	// UpgradesClients says that its new version is needed in the client libraries, and not on the brokers.
 	UpgradesClients bool
@@ -42,7 +43,7 @@ type Cure struct {
 	Note i18n.Text
 	// Action, if set, says in words what is done: "running 4 consumers instead of 1".
 	Action i18n.Text
-	// Companion, if set, is added when the change alone causes one of the problems that the companion is against.
+	// Companion, if set, is added when the change alone makes another failure lose messages.
 	Companion *Cure
 	// Detections has, for each detector of a broker's failure that it shortens, the longest time that the detection then takes.
 	Detections []sim.Time
@@ -53,13 +54,11 @@ type Cure struct {
 // Curer is a Cluster that knows the mitigations for its configuration, in the order in which an expert would try them.
 type Curer interface {
 	Cures() []Cure
-}
-
-// Hardener is a Curer that knows the safest settings of its broker.
-type Hardener interface {
-	// Harden returns them as one mitigation, and then together with the migration that they may need. The first change of each is
-	// the one without which a producer cannot rely on the others.
+	// Harden returns the safest settings as one mitigation, and then together with the migration that they may need. The first
+	// change of each is the one without which a producer cannot rely on the others.
 	Harden() []Cure
+	// Recommended returns the parts of the setup that suits most users of the cluster's version. Each part also makes sense alone.
+	Recommended() []Cure
 }
 
 // Groups of metrics for Cure.Against.
@@ -108,9 +107,19 @@ func (c Cure) Plus(more ...Cure) Cure {
 			added := slices.DeleteFunc(slices.Clone(m.Set), func(change string) bool { return slices.Contains(c.Set, change) })
 			c.Set, c.parts, c.Together = slices.Concat(c.Set, added), slices.Concat(c.parts, m.parts), c.Together || m.Together
 			c.Companion, c.UpgradesClients = cmp.Or(c.Companion, m.Companion), c.UpgradesClients || m.UpgradesClients
+			c.Drops = c.Drops || m.Drops
 		}
 	}
 	return c.Only(c.Set)
+}
+
+// Combine returns one Cure with the changes of several, any of which may have none.
+func Combine(list ...Cure) Cure {
+	first := slices.IndexFunc(list, func(m Cure) bool { return len(m.Set) > 0 })
+	if first < 0 {
+		return Cure{}
+	}
+	return list[first].Plus(list[first+1:]...)
 }
 
 // Only returns the Cure with some of its changes, and without the trade-offs and notes of the others. It keeps its ID
@@ -160,7 +169,13 @@ func (c Cure) Given(needs ...string) Cure {
 	return c
 }
 
-// Noting returns the Cure with a further note on how to apply it safely. Every report prints it, so keep it short.
+// For returns the Cure with its Causes.
+func (c Cure) For(causes ...string) Cure {
+	c.Causes = causes
+	return c
+}
+
+// Noting returns the Cure with a further note on how to apply it safely.
 func (c Cure) Noting(note i18n.Msg) Cure {
 	c.addNote(note.Text())
 	return c

@@ -11,14 +11,15 @@ import (
 
 // This file prints the block of each system, which package summary composes. Every format prints the same ones.
 
-// block is that of a system in the report's language, with its advice. Its fields are exported for the HTML template.
+// block is that of a system in the report's language, with its reruns. Its fields are exported for the HTML template.
 type block struct {
 	Name, Heading, Setup string
-	Lines, Advice        []blockLine
+	Lines                []blockLine
+	Reruns               *rerunTable
 }
 
-// blockLine is a text with what stands before it. Advice has a label, and the other lines a figure.
-type blockLine struct{ Figure, Label, Text string }
+// blockLine is a text with the period or count that stands before it.
+type blockLine struct{ Figure, Text string }
 
 // allSeeds returns what package summary needs of a system that has a valid run.
 func (y *system) allSeeds() summary.System {
@@ -43,15 +44,8 @@ func (t *table) blocks(otherSeedsOnly bool) (list []block) {
 		for _, l := range told.Lines {
 			b.Lines = append(b.Lines, blockLine{Figure: t.keep(l.Figure), Text: t.keep(summary.WordSentence(l))})
 		}
-		for _, fix := range told.Fixes() {
-			b.Advice = append(b.Advice, t.wordFix(y, fix)...)
-		}
-		if unfixed := told.ListUnfixed(); len(unfixed) > 0 {
-			at := len(b.Advice)
-			if unfixed[0].IsLoss() { // it matters more than any fix for something else
-				at = 0
-			}
-			b.Advice = slices.Insert(b.Advice, at, blockLine{Label: t.say(labelFix), Text: t.wordUnfixed(unfixed)})
+		if !otherSeedsOnly { // otherwise they follow the timeline
+			b.Reruns = t.composeReruns(sys.Chosen)
 		}
 		list = append(list, b)
 	}
@@ -70,24 +64,6 @@ func (t *table) keep(text result.Text) string {
 	return strings.NewReplacer("–", t.st.dash, "--seed ", unbroken("--seed ")).Replace(keepUnits(t.in(text)))
 }
 
-// Explained returns the runs of a file whose harm the default table explains. It shows the advice of no other run, so
-// Explained suits runner.Options.AdviseOn.
-func Explained(f *result.File) (runs []*result.Result) {
-	for _, s := range sections(f) {
-		for _, y := range s.systems {
-			if len(y.everySeed) == 0 {
-				continue
-			}
-			for _, target := range summary.Compose(y.allSeeds()).Targets {
-				if !slices.Contains(runs, target.Run) {
-					runs = append(runs, target.Run)
-				}
-			}
-		}
-	}
-	return runs
-}
-
 // printBlocks prints blocks, with the figures of each in a column.
 func (t *table) printBlocks(list []block) {
 	for _, b := range list {
@@ -102,11 +78,7 @@ func (t *table) printBlocks(list []block) {
 		for _, l := range b.Lines {
 			t.printLine("  "+padding(l.Figure, figures)+released(l.Figure), l.Text)
 		}
-
-		width := max(layout.Columns(t.say(labelPlan)), layout.Columns(t.say(labelCost)))
-		for _, l := range b.Advice {
-			t.printLine("  "+l.Label+padding(l.Label, width), l.Text)
-		}
+		t.printReruns(b.Reruns)
 	}
 }
 

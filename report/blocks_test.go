@@ -6,7 +6,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/advice/migration"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
@@ -21,54 +20,6 @@ func runText(t *testing.T, text string) *result.File {
 	f, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{sc}})
 	require.NoError(t, err)
 	return f
-}
-
-func TestEveryFixHasItsNote(t *testing.T) {
-	f := runText(t, `duration: 20s
-workload: {producerRate: 10}
-systems: {a: {model: rocketmq}, b: {like: a}, c: {like: a}}
-faults: [{at: 5s, duration: 5s, action: kill, selector: primary}]`)
-	for i, r := range f.Results {
-		note := []string{"First", "First", "Second"}[i]
-		r.Advice = []result.Advice{{For: "read_downtime", Set: []string{"x=1"}, Note: result.Text{En: note + "EN", Zh: note + "ZH"}}}
-	}
-	for _, lang := range []string{"en", "zh"} {
-		first, second := "First"+strings.ToUpper(lang), "Second"+strings.ToUpper(lang)
-		for format, details := range map[string]string{"table": "--timeline", "markdown": "<details", "html": `<details class="rest"`} {
-			text := string(render(t, format, f, Options{Lang: lang}))
-			_, paragraphs, _ := strings.Cut(text, "x=1")
-			paragraphs, _, _ = strings.Cut(paragraphs, details)
-			require.Equal(t, 2, strings.Count(paragraphs, first), text)
-			require.Equal(t, 1, strings.Count(paragraphs, second), text)
-		}
-	}
-}
-
-// The keys of a migration would read as steps for a running cluster, so only -v has them, with its note and link.
-func TestAPlanHasAGoalInsteadOfSettings(t *testing.T) {
-	const goal, link, setting, note = "a move to another mode", "https://example.org/migration", "x=1", "Mind the clients."
-	f := runText(t, `duration: 20s
-workload: {producerRate: 10}
-systems: {a: {model: rocketmq}, b: {like: a}}
-faults: [{at: 5s, duration: 5s, action: kill, selector: primary}]`)
-	caveat := string(migration.Caveat)
-	require.NotContains(t, oneLine(render(t, "table", f, Options{})), caveat)
-
-	plan := &result.Plan{Goal: result.Text{En: goal}, Links: []string{link}}
-	for _, r := range f.Results {
-		r.Advice = []result.Advice{{For: "read_downtime", Set: []string{setting}, Plan: plan, Note: result.Text{En: note}}}
-	}
-
-	brief := oneLine(render(t, "table", f, Options{}))
-	require.Equal(t, 2, strings.Count(brief, goal), brief)
-	require.Equal(t, 1, strings.Count(brief, caveat), brief)
-
-	verbose := oneLine(render(t, "table", f, Options{Verbose: true}))
-	for _, part := range []string{setting, link, note} {
-		require.NotContains(t, brief, part)
-		require.Contains(t, verbose, part)
-	}
-	require.Equal(t, 1, strings.Count(verbose, caveat), verbose)
 }
 
 func TestTheTableDoesNotReassure(t *testing.T) {

@@ -92,7 +92,7 @@ func (t *table) caveats() (lines []string) {
 	for _, text := range texts {
 		lines = append(lines, t.say("Note on %s: %s.", strings.Join(systems[text], ", "), t.in(text)))
 	}
-	if t.showsPlan() {
+	if t.showsMigration() {
 		lines = append(lines, t.say(migration.Caveat))
 	}
 	return lines

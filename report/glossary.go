@@ -81,11 +81,9 @@ func glossary() []meaning {
 			"The rate of scheduled, acknowledged and delivered messages over time. A full-height bar represents the scheduled send rate."},
 		{append(pageWords("Timeline"), labelCause), "Each system's faults, cluster reactions, downtime and effects on messages, in chronological order. " +
 			"A cause is what blocked the affected partition in this run; the setting in brackets controls that cause."},
-		{words{labelTry, labelFix},
-			"A fix is a configuration change that improved the result when the run was repeated with it. The command shows both runs side by side."},
-		{words{labelPlan, labelDocs}, "The goal of a migration, for a problem that no fix removes, and the vendor's page about it."},
-		{words{labelCost, labelNote}, "Cost: the trade-off of a fix, and the figures of the table that got worse with it. Note: what has to hold " +
-			"for the fix to be safe."},
+		{words{labelWhatIf, labelTry}, "Each row is a rerun of the same faults after one change, and has the worst figures of all seeds. " +
+			"The command shows a run with the first fix beside the original."},
+		{words{labelCost, labelNote, labelDocs}, "Cost: the trade-off of a fix. Note: what has to hold for it to be safe. Docs: the vendor's page on a migration."},
 		{slices.Sorted(maps.Values(endings)), "How the downtime ended: another server took over, " +
 			"the same server recovered, the fault ended, or the clients retried."},
 		{append(pageWords("Expectations", "Check", "Seen", "Place"), labelExpectations, verdictLabels["pass"], verdictLabels["fail"]), "The checks that the scenario defines. If the scenario expects message loss, they can all pass even though messages are lost."},

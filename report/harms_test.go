@@ -44,12 +44,10 @@ func TestAFailedExpectationGetsItsCause(t *testing.T) {
 	r.Harms = []result.Harm{{Kind: result.HarmDuplicate, Count: 1, Reasons: because("a retry", 0)}}
 	r.Outages = []result.Outage{{Kind: "write", To: second / 2, Reasons: []result.Reason{{To: second / 2, Text: result.Text{En: "a handover"}}}}}
 	r.Expectations = []result.Expectation{{Check: "write_downtime < 5s"}}
-	without := result.WorstSeed{Harms: result.Metrics{"duplicates": result.Int(1)}}
-	r.Advice = []result.Advice{{For: "duplicates", Set: []string{"idempotence=true"}, Without: without}}
 	require.NotContains(t, screenOf(t, r), "a retry", "one message is not notable")
 
 	r.Expectations = append(r.Expectations, result.Expectation{Check: "duplicates == 0"})
-	require.Contains(t, screenOf(t, r), "The master is down. 0.0 s 1 message was duplicated: a retry. Fix idempotence=true: duplicated 1 → 0")
+	require.Contains(t, screenOf(t, r), "The master is down. 0.0 s 1 message was duplicated: a retry.")
 
 	r.Metrics["writes_stopped"] = 0
 	r.Incidents, r.Expectations = nil, []result.Expectation{{Check: "write_outage < 100ms"}}
@@ -106,15 +104,4 @@ func TestALongLessonIsCutAtASentence(t *testing.T) {
 		require.Equal(t, maxLessonLines-1, strings.Count(text, "\n"), text)
 		require.Regexp(t, end, text)
 	}
-}
-
-func TestNoFixIsDroppedToSaveLines(t *testing.T) {
-	var results []*result.Result
-	for _, name := range []string{"a", "b", "c"} {
-		r := draw{writes: 9}.result(1)
-		r.System, r.Incidents[0].Reasons = name, because(name, 9)
-		r.Advice = []result.Advice{{For: "write_downtime", Set: []string{"x=1"}, Note: result.Text{En: strings.Repeat("A condition. ", 90)}}}
-		results = append(results, r)
-	}
-	require.Equal(t, 3, strings.Count(string(render(t, "table", &result.File{Results: results}, Options{})), "\n  Fix   x=1"))
 }

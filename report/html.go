@@ -113,7 +113,7 @@ type htmlWhy struct{ About, Text, Source string }
 const maxHTMLEvents = 1200
 
 func newHTMLPage(f *result.File, o Options) *htmlPage {
-	t := newTable(io.Discard, f, Options{Lang: o.Lang, Timeline: o.detailed()}, unlimited)
+	t := newTable(io.Discard, f, Options{Lang: o.Lang, Timeline: o.Timeline, Verbose: o.Verbose}, unlimited)
 	p := &htmlPage{
 		Lang: string(t.language), Version: f.Version, Title: "mqsim", W: t.labels(), Legend: t.legend(),
 		Style: template.CSS(pageStyle), Script: template.JS(pageScript),

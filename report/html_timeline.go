@@ -15,7 +15,6 @@ import (
 type htmlSystem struct {
 	Name, Verdict, VerdictWord, Scene string
 	Story, Harms                      []htmlMoment
-	Fixes                             []string
 	Bands                             []htmlSpan
 	BandNames                         [][]htmlName
 	Strips                            []htmlStrip
@@ -115,7 +114,6 @@ func (t *htmlTable) system(r *result.Result) htmlSystem {
 	a := &account{run: r}
 	t.fill(a, false)
 	s.Scene, s.Story, s.Harms = a.scene, t.moments(a.events), t.moments(a.harms)
-	s.Fixes = releasedAll(fixLines(r, string(t.language), 0))
 	s.Charts = t.charts(r, end)
 	s.Hosts = t.hosts(r, end)
 	s.Flow = flowSVG(r.Flow, t.language)

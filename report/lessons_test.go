@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
@@ -50,26 +51,23 @@ func TestBottleneckAgreesWithWhy(t *testing.T) {
 	require.Equal(t, "saturated only at times", en.bottleneckText(waited("kafka.all-followers", "common.disk-saturated")))
 }
 
-// The lag of this run belongs to its setup. The default table has no paragraph for it, and so needs no fix.
-func TestOnlyExplainedRunsGetAdvice(t *testing.T) {
+func TestOnlyTheExplainedSeedGetsReruns(t *testing.T) {
 	sc, problems := scenarios.Load("test.yaml", []byte(`
 name: test
 duration: 30s
-streams: [{name: t, backlog: {messages: 400}, producers: [{rate: 20}], consumers: [{process: 25ms, prefetch: 10}]}]
-systems:
-  mirrored: {model: rabbitmq, version: "3.13", policy: {ha-mode: all, ha-sync-mode: automatic}}
-  classic: {model: rabbitmq, version: "3.13"}
+workload: {producerRate: 20}
+systems: {classic: {model: rabbitmq, version: "3.13"}}
 faults: [{at: 5s, duration: 10s, action: kill, selector: primary}]`))
 	require.Empty(t, problems)
-	opt := runner.Options{Scenarios: []*scenarios.Scenario{sc}, Advice: runner.SomeAdvice}
+	opt := runner.Options{Scenarios: []*scenarios.Scenario{sc}, Seeds: []uint64{1, 2}, Advice: runner.SomeAdvice}
 	all, err := runner.Run(t.Context(), opt)
 	require.NoError(t, err)
 	opt.AdviseOn = Explained
 	some, err := runner.Run(t.Context(), opt)
 	require.NoError(t, err)
 
-	require.NotEmpty(t, all.Results[0].Advice)
-	require.Empty(t, some.Results[0].Advice)
-	require.NotEmpty(t, some.Results[1].Advice)
+	hasReruns := func(r *result.Result) bool { return len(r.Advice) > 0 }
+	require.Len(t, sliceutil.Filter(all.Results, hasReruns), 2)
+	require.Len(t, sliceutil.Filter(some.Results, hasReruns), 1)
 	require.Equal(t, string(render(t, "table", all, Options{})), string(render(t, "table", some, Options{})))
 }

@@ -1,14 +1,11 @@
 package report
 
 import (
-	"io"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/checker/impact"
-	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -93,59 +90,6 @@ func TestAnotherSeedDoesNotBorrowTheCauseOfALine(t *testing.T) {
 	require.Contains(t, screenOf(t, r), "the slave lacked them. --seed 2 80 messages were lost. Details")
 }
 
-func TestEachLossHasAFixOrSaysThatNoneWasFound(t *testing.T) {
-	harms := func(lost, erased int64) result.WorstSeed {
-		return result.WorstSeed{Harms: result.Metrics{"lost": result.Int(lost), "discarded": result.Int(erased)}}
-	}
-	fix := func(metric, set string, with result.WorstSeed) result.Advice {
-		return result.Advice{For: metric, Set: []string{set}, Without: harms(9, 4), With: with}
-	}
-
-	for want, c := range map[string]struct {
-		advice         []result.Advice
-		noFix, limited bool
-	}{
-		"Fix x=1: lost 9 → 0, erased 4 → 0 Details":                                            {advice: []result.Advice{fix("lost", "x=1", harms(0, 0))}},
-		"Fix none was found for the erased messages Fix x=1: lost 9 → 0, erased 4 → 4 Details": {advice: []result.Advice{fix("lost", "x=1", harms(0, 4))}},
-		"Fix x=1: lost 9 → 0, erased 4 → 4 Fix y=1: lost 9 → 9, erased 4 → 0 Details": {
-			advice: []result.Advice{fix("lost", "x=1", harms(0, 4)), fix("discarded", "y=1", harms(9, 0))},
-		},
-		"Fix none was found for the lost and erased messages Details":                             {noFix: true},
-		"Fix none was found for the lost and erased messages before the search reached its limit": {noFix: true, limited: true},
-
-		// A shorter outage moves the loss by chance.
-		"Fix none was found for the lost and erased messages": {advice: []result.Advice{fix("write_downtime", "x=1", harms(0, 0))}},
-		// Without a search, nothing is known about a fix.
-		"truncated. Details": {},
-	} {
-		r := draw{lost: 9}.result(1)
-		r.Harms = append(r.Harms, result.Harm{Kind: result.HarmDiscarded, Count: 4, Reasons: because("truncated", 0)})
-		r.Advice, r.NoFix, r.SearchLimited = c.advice, c.noFix, c.limited
-		if c.noFix || c.advice != nil {
-			require.NotContains(t, screenOf(t, r), "erased messages", "an earlier release sought no fix for them")
-			for _, loss := range impact.ListUnfixed(r, r.Advice) {
-				r.Unfixed = append(r.Unfixed, loss.Target())
-			}
-		}
-		require.Contains(t, screenOf(t, r), want)
-	}
-}
-
-func TestTheTimelineHasTheFixOfEachLoss(t *testing.T) {
-	r := draw{lost: 9}.result(1)
-	r.Harms = append(r.Harms, result.Harm{Kind: result.HarmDiscarded, Count: 4})
-	r.Advice = []result.Advice{{For: "lost", Set: []string{"x=1"}}, {For: "lost", Set: []string{"y=1"}}}
-	r.Unfixed = []string{"discarded"}
-	lines := fixLines(r, "en", 1)
-	require.Len(t, lines, 2)
-	require.Equal(t, "No fix was found for erased messages.", lines[0])
-
-	r.Advice = append(r.Advice, result.Advice{For: "discarded", Set: []string{"z=1"}})
-	lines = fixLines(r, "en", 1)
-	require.Len(t, lines, 2)
-	require.Contains(t, lines[1], "z=1 eliminates erased messages")
-}
-
 func TestFailedSendsGetALineUnlessTheWaitsExplainThem(t *testing.T) {
 	failed := []result.Harm{
 		{Kind: result.HarmFailed, Count: 20, Reasons: because("why", 0)}, {Kind: result.HarmUnknown, Count: 30, Reasons: because("why", 0)},
@@ -161,26 +105,4 @@ func TestFailedSendsGetALineUnlessTheWaitsExplainThem(t *testing.T) {
 	r = withSeeds(draw{}, draw{})
 	r.Spread.Runs[0].Harms = failed
 	require.Contains(t, screenOf(t, r), "--seed 2 0.0 s, 50 sends failed: why.")
-}
-
-func TestAPlanNamesTheSettingsWithWhichItWasTested(t *testing.T) {
-	r := draw{lost: 9}.result(1)
-	r.Advice = []result.Advice{{
-		For: "lost", Plan: &result.Plan{Goal: result.Text{En: "quorum queues"}},
-		Set: []string{r.System + ".queue.x-queue-type=quorum", r.System + ".broker.net_ticktime=20", r.System + ".producer.mandatory=true"},
-	}}
-	require.Contains(t, screenOf(t, r), "Plan quorum queues, with net_ticktime=20 on the brokers + mandatory=true in the producers: ")
-}
-
-func TestAFixForAnOutageSaysThatItRemovesALoss(t *testing.T) {
-	lost := result.WorstSeed{Harms: result.Metrics{"lost": result.Int(9)}}
-	outage := result.Advice{For: "write_downtime", Set: []string{"x=1"}, Without: lost}
-	loss := result.Advice{For: "lost", Set: outage.Set, Without: lost}
-
-	for want, advice := range map[string][]result.Advice{"": {outage}, "lost 9 → 0": {outage, loss}} {
-		r := draw{lost: 9}.result(1)
-		r.Advice = advice
-		text := newTable(io.Discard, &result.File{}, Options{}, 80).wordOutcome(summary.Fix{Run: r, Advice: outage})
-		require.Equal(t, want, strings.ReplaceAll(text, glue, " "))
-	}
 }

@@ -15,7 +15,7 @@ var markdownFormat = format{
 	Name: "markdown",
 	doc:  "GitHub-flavoured Markdown, for a step summary or a pull request",
 	Render: func(w io.Writer, f *result.File, o Options) error {
-		t := newTable(w, f, Options{Lang: o.Lang, Timeline: o.detailed()}, unlimited)
+		t := newTable(w, f, Options{Lang: o.Lang, Timeline: o.Timeline, Verbose: o.Verbose}, unlimited)
 		p, f := t.page, t.f
 		all := sections(f)
 		if text := incomplete(f, o.Lang); text != "" {
@@ -194,12 +194,13 @@ func (t *table) markdownBlock(b block) {
 	t.line()
 	t.line(t.join(colon, "**"+layout.Escape(b.Name)+"**", escaped(b.Heading)))
 	t.markdownParagraph(b.Setup)
-	if len(b.Lines)+len(b.Advice) > 0 {
+	if len(b.Lines) > 0 {
 		t.line()
 	}
-	for _, l := range slices.Concat(b.Lines, b.Advice) {
-		t.line("- ", escaped(t.join(colon, l.Figure+l.Label, l.Text)))
+	for _, l := range b.Lines {
+		t.line("- ", escaped(t.join(colon, l.Figure, l.Text)))
 	}
+	t.markdownReruns(b.Reruns)
 }
 
 // markdownAccount is a list of what happened to one system.
@@ -221,9 +222,6 @@ func (t *table) markdownAccount(a *account) {
 	}
 	for _, e := range a.harms {
 		item("", e)
-	}
-	for _, fix := range a.fixes {
-		t.line("- ", escaped(fix))
 	}
 }
 

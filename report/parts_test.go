@@ -101,14 +101,3 @@ func TestMarks(t *testing.T) {
 func TestSeedList(t *testing.T) {
 	require.Equal(t, "1..3,7,9..10", seedList([]uint64{1, 2, 3, 7, 9, 10}))
 }
-
-func TestAFixForSomethingMilderSaysWhatHasNone(t *testing.T) {
-	first := func(unfixed string) string {
-		return fixLines(&result.Result{
-			Ledger: &result.Ledger{}, Incidents: []result.Incident{{Side: result.WriteSide, Kind: result.Down, To: result.Int(20)}},
-			Advice: []result.Advice{{For: "reordered", Before: result.Int(30), Set: []string{"a=1"}}}, Unfixed: strings.Fields(unfixed),
-		}, "en", 1)[0]
-	}
-	require.Equal(t, "No fix was found for the write downtime.", first("write_downtime"))
-	require.Contains(t, first(""), "Fix: a=1", "none was sought")
-}

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
@@ -220,8 +221,8 @@ func (t *table) metricCell(name string, s stat) cell {
 
 // tableValue is valueText with separators in counts, like the other columns.
 func tableValue(metric string, v result.Number) string {
-	if m, _ := result.LookupMetric(metric); m.Unit == result.UnitCount && v >= result.Int(1000) {
-		return figure(metric, v)
+	if m, _ := result.LookupMetric(metric); m.Unit == result.UnitCount && v >= result.Int(1000) && !v.IsNever() {
+		return i18n.Number(v.Whole())
 	}
 	return valueText(metric, v)
 }

@@ -31,7 +31,7 @@ func (t *table) seedText() string {
 		}
 	}
 	covered := t.join(brackets, t.say("%d seeds", 1+n.max.Whole()), t.join(comma, heavy...))
-	return t.say("Ranges cover %s, and advice the worst of them; the rest shows seed %d.", covered, seed)
+	return t.say("Ranges cover %s; the explanations show seed %d.", covered, seed)
 }
 
 // moreSeeds names the flags that run more seeds than the report has.

@@ -50,10 +50,6 @@ func withSeeds(draws ...draw) *result.Result {
 	return r
 }
 
-func losing(n int64) result.WorstSeed {
-	return result.WorstSeed{Harms: result.Metrics{"lost": result.Int(n)}}
-}
-
 func screenOf(t *testing.T, results ...*result.Result) string {
 	t.Helper()
 	return oneLine(render(t, "table", &result.File{Results: results}, Options{}))
@@ -119,13 +115,13 @@ func TestNoLossIsClaimedOnlyIfItWasChecked(t *testing.T) {
 
 func TestALossOnAnotherSeedIsInEveryFormat(t *testing.T) {
 	r, calm := withSeeds(draw{9, 0, 0}, draw{9, 0, 12}, draw{9, 0, 97}), withSeeds(draw{}, draw{})
-	r.Spread.Loss.Advice = []result.Advice{{For: "lost", Set: []string{"rocketmq.broker.sync=true"}, Without: losing(97), Seeds: []uint64{3, 2, 1}}}
+	r.Advice = []result.Advice{{For: "lost", Set: []string{"rocketmq.broker.sync=true"}, Without: harmed("lost", 97), Seeds: []uint64{3, 2, 1}}}
 	calm.Scenario = "calm"
 	f := &result.File{Results: []*result.Result{r, calm}, Scenarios: []result.Scenario{{Name: "s", Library: true, Lesson: result.Text{En: "Nothing is lost."}}}}
 	for _, format := range []string{"table", "markdown", "html"} {
 		for _, o := range []Options{{}, {Timeline: true}} {
 			text := oneLine(render(t, format, f, o))
-			for _, want := range []string{"0–97", "the slave lacked them", "sync=true on the brokers: lost 97 → 0",
+			for _, want := range []string{"0–97", "the slave lacked them", "sync=true on the brokers",
 				"With seed 1: Nothing is lost."} {
 				require.Contains(t, text, want, format)
 			}
@@ -145,26 +141,12 @@ func TestALossOnAnotherSeedIsInEveryFormat(t *testing.T) {
 	require.Contains(t, found[0].Lines[0].Zh, "种子")
 }
 
-func TestAFixClaimsOnlyTheSeedsThatItWasRunWith(t *testing.T) {
-	for want, a := range map[string]result.Advice{
-		"97 → 0 Details":                   {Seeds: []uint64{1, 2, 3}},
-		"97 → 4 Details":                   {Seeds: []uint64{1, 2, 3}, With: losing(4)},
-		"97 → 0 (the worst of seeds 2..4)": {Seeds: []uint64{2, 3, 4}},
-		"97 → 0 (with seed 2)":             {Seeds: []uint64{1, 2, 3}, LightSeeds: []uint64{1, 3}},
-	} {
-		r := withSeeds(draw{}, draw{lost: 97}, draw{})
-		a.For, a.Set, a.Without = "lost", []string{"x=1"}, losing(97)
-		r.Spread.Loss.Advice = []result.Advice{a}
-		require.Contains(t, screenOf(t, r), want)
-	}
-}
-
 func TestTheHeadingCountsTheSeeds(t *testing.T) {
 	light, heavy, once := withSeeds(slices.Repeat([]draw{{}}, 10)...), withSeeds(draw{}), draw{}.result(1)
 	heavy.System = "big"
-	require.Contains(t, screenOf(t, light), "Ranges cover 10 seeds, and advice the worst of them; the rest shows seed 1.")
+	require.Contains(t, screenOf(t, light), "Ranges cover 10 seeds; the explanations show seed 1.")
 	require.Contains(t, screenOf(t, heavy), "describe seed 1. The run is too heavy for more, unless --other-seeds N asks for them.")
-	require.Regexp(t, `cover 10 seeds \(only 1 for big\),.*More seeds: --other-seeds 9 or --seeds`, screenOf(t, light, heavy))
+	require.Regexp(t, `cover 10 seeds \(only 1 for big\);.*More seeds: --other-seeds 9 or --seeds`, screenOf(t, light, heavy))
 	require.Regexp(t, `The table and the text describe seed 1\. .*More seeds: --seeds`, screenOf(t, once))
 }
 

@@ -11,7 +11,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// account is what a report tells about one system: its timeline, the harm to its messages, and the fixes.
+// account is what a report tells about one system: its timeline, and the harm to its messages.
 type account struct {
 	name, scene string
 	run         *result.Result
@@ -19,7 +19,6 @@ type account struct {
 	sameAs        string
 	events, harms []entry
 	omitted       int // events that only -v shows
-	fixes         []string
 }
 
 // entry is a moment in the report's language.
@@ -36,15 +35,11 @@ func (t *table) accounts(all bool) (list []*account) {
 	}
 	for _, a := range list {
 		t.fill(a, all)
-		a.fixes = fixLines(a.run, string(t.language), 1)
-		if all {
-			a.fixes = fixLines(a.run, string(t.language), 0)
-		}
 	}
 	for i := len(list) - 1; i >= 0 && !all; i-- {
 		t.shorten(list[i], list[:i])
 	}
-	return slices.DeleteFunc(list, func(a *account) bool { return a.scene == "" && len(a.events)+len(a.harms)+len(a.fixes) == 0 })
+	return slices.DeleteFunc(list, func(a *account) bool { return a.scene == "" && len(a.events)+len(a.harms)+len(listReruns(a.run)) == 0 })
 }
 
 func (t *table) fill(a *account, minor bool) {
@@ -138,7 +133,7 @@ func (t *table) timelines() {
 		for _, e := range a.harms {
 			t.entry(cell{text: "  "}, once(e), "    ")
 		}
-		t.items(a.fixes)
+		t.printReruns(t.composeReruns(a.run))
 		omitted += a.omitted
 	}
 	if omitted > 0 {

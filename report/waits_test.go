@@ -133,36 +133,6 @@ func TestAWaitOfAnotherSeedGetsItsCause(t *testing.T) {
 	require.Contains(t, screenOf(t, r), "0–20 s The master is down. --seed 2 40–65 s, no reads: rebalance. Details")
 }
 
-func TestAFixIsStatedOnBothSides(t *testing.T) {
-	service := func(stopped, down int64) result.Service {
-		return result.Service{Stopped: result.Extent{Length: result.Int(stopped)}, Down: result.Extent{Length: result.Int(down)}}
-	}
-	lost := func(n int64) result.Metrics { return result.Metrics{"lost": result.Int(n)} }
-
-	for want, change := range map[string][2]result.WorstSeed{
-		"writes 50 s → 0 s, reads 25 s → partial 41 s": {{Writes: service(50, 50), Reads: service(25, 25)}, {Reads: service(0, 41)}},
-		"writes and reads 9.0 s (partial 25 s) → 10 s": {
-			{Writes: service(9, 25), Reads: service(9, 25)}, {Writes: service(10, 10), Reads: service(10, 10)},
-		},
-		"writes 50 s → 0 s; it does not prevent the loss": {{Writes: service(50, 50), Harms: lost(9)}, {Harms: lost(3)}},
-		"lost 2 → 3, writes 50 s → 0 s":                   {{Writes: service(50, 50), Harms: lost(2)}, {Harms: lost(3)}},
-		"the write downtime: 50.0 s → 7.0 s":              {}, // advice of an earlier release
-	} {
-		r := draw{writes: 50}.result(1)
-		r.Advice = []result.Advice{{
-			For: "write_downtime", Set: []string{"x=1"}, Before: result.Int(50), Worst: result.Int(7), Without: change[0], With: change[1],
-		}}
-		require.Contains(t, screenOf(t, r), "Fix x=1: "+want+" Details")
-	}
-}
-
-func TestAFixThatShowsNoGainIsLeftOut(t *testing.T) {
-	r := draw{writes: 50}.result(1)
-	worst := result.WorstSeed{Writes: result.Service{Stopped: result.Extent{Length: result.Int(50)}}}
-	r.Advice = []result.Advice{{For: "read_lagging", Set: []string{"x=1"}, Without: worst, With: worst}}
-	require.NotContains(t, screenOf(t, r), "Fix")
-}
-
 func TestAWaitOfBothSidesNamesTheClientsOfBoth(t *testing.T) {
 	r := draw{}.result(1)
 	r.Incidents = []result.Incident{outage(result.WriteSide, 0, 30, "stuck", "a", "b"), outage(result.ReadSide, 0, 29, "stuck", "a", "b")}

@@ -54,14 +54,14 @@ type GivenUp struct {
 }
 
 // Advice is the effect of one mitigation on one metric, found by repeating the run with and without the change. A
-// mitigation that improves several metrics has one entry for each; the best mitigation comes first.
+// mitigation that improves several metrics has one entry for each; that for the worst problem comes first.
 type Advice struct {
 	// For is the metric: lost, write_downtime, failed_sends and so on, or else the harm discarded. Scope is only set in files of earlier builds.
 	For   string `json:"for"`
 	Scope string `json:"scope,omitempty"`
 	// Set are the changes as --set takes them.
 	Set []string `json:"set"`
-	// Action says in words what is done, if the changes are not settings: "running 4 consumers instead of 1".
+	// Action says in words what is done, if the changes are not only settings: "running 4 consumers instead of 1".
 	Action Text `json:"action,omitzero"`
 	// Before and After are the metric with the run's own seed, and Worst is its highest value after the change with any
 	// of Seeds. Open says that Before is a lower bound, because service had not resumed.
@@ -70,29 +70,24 @@ type Advice struct {
 	Worst  Number   `json:"worst,omitempty"`
 	Open   bool     `json:"open,omitempty"`
 	Seeds  []uint64 `json:"seeds,omitempty"`
-	// Without and With are the figures of the worst seed without and with the change, apart from LightSeeds.
+	// Without and With are the figures of the worst seed without and with the change.
 	Without WorstSeed `json:"without,omitzero"`
 	With    WorstSeed `json:"with,omitzero"`
-	// LightSeeds are those of Seeds that were run with only Rate messages per second, to save time. No figure comes from them.
+	// LightSeeds and Rate are only in files of earlier releases, which ran some of Seeds with only Rate messages per second.
 	LightSeeds []uint64 `json:"light_seeds,omitempty"`
 	Rate       Number   `json:"rate,omitempty"`
-	// Price lists what the change made measurably worse over the seeds.
+	// Price has the throughput, if the change has lowered it.
 	Price []Change `json:"price,omitempty"`
-	// Widens lists the downtime that reaches a larger share of the partitions or queues with the change.
-	Widens []Widening `json:"widens,omitempty"`
-	// Remains lists the other harms and incidents that the run still has with the change.
-	Remains []Change `json:"remains,omitempty"`
-	// Stuck says that the cluster does not fully recover with the change.
-	Stuck bool `json:"stuck,omitempty"`
-	// Gap is the longest gap between two successes, if with the change it is clearly longer than After: the rest of the
-	// downtime then counts as part of a milder incident.
-	Gap *Change `json:"gap,omitempty"`
-	// Becomes is the milder incident that grows in the place of this one, if one does.
+	// Widens, Remains, Gap and Becomes are only in files of earlier releases. With tells what they told.
+	Widens  []Widening `json:"widens,omitempty"`
+	Remains []Change   `json:"remains,omitempty"`
+	// Stuck says that the cluster does not fully recover with the change, on some seed.
+	Stuck   bool    `json:"stuck,omitempty"`
+	Gap     *Change `json:"gap,omitempty"`
 	Becomes *Change `json:"becomes,omitempty"`
 	// TradeOff is the cost of the setting that these runs need not show.
 	TradeOff Text `json:"trade_off,omitzero"`
-	// Note has the conditions that make the change safe, and what else has to be done, such as reassigning an existing
-	// topic. Show it wherever the change is shown.
+	// Note has the conditions that make the change safe, and what else has to be done, such as reassigning an existing topic.
 	Note Text `json:"note,omitzero"`
 	// Plan is set if the change is a migration. Set then describes a new cluster, and is no edit for a running one.
 	Plan *Plan `json:"plan,omitempty"`

@@ -218,14 +218,14 @@ type Result struct {
 	Story []Moment `json:"story,omitempty"`
 	// GivenUp are the messages that were never stored because their producer gave up on them.
 	GivenUp []GivenUp `json:"given_up,omitempty"`
-	// Advice are the smallest changes that would have helped, each found by running it.
+	// Advice has the changes that helped in reruns under the same faults.
 	Advice []Advice `json:"advice,omitempty"`
-	// NoFix says that the run has a problem for which a mitigation was sought in vain.
-	NoFix bool `json:"no_fix,omitempty"`
-	// Unfixed names the losses and the longest outage, as Advice.For does, for which that was in vain.
-	Unfixed []string `json:"unfixed,omitempty"`
-	// SearchLimited says that the search for a fix reached its limit before it had tried every mitigation.
-	SearchLimited bool `json:"search_limited,omitempty"`
+	// Rejected has the other rows of the table of reruns: changes that did not help, or brought a new loss. Their For is empty.
+	Rejected []Advice `json:"rejected,omitempty"`
+	// NoFix, Unfixed and SearchLimited are only in files of earlier releases. They say for what a fix was sought in vain.
+	NoFix         bool     `json:"no_fix,omitempty"`
+	Unfixed       []string `json:"unfixed,omitempty"`
+	SearchLimited bool     `json:"search_limited,omitempty"`
 	// Spread is absent unless other seeds were asked for.
 	Spread *SeedSpread `json:"spread,omitempty"`
 	// OtherSeeds and OtherMetrics are what a baseline keeps of Spread: the runs without their figures, and for each

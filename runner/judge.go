@@ -31,12 +31,10 @@ type judged struct {
 
 	others  []*judged // the repetitions with other seeds
 	replays []*judged // those of them that were run again for their causes
-	// fixFor has, in a replay, the harms for which the report gives it a paragraph.
-	fixFor []impact.Figure
+	hasLoss bool      // it is a replay from which the report takes a loss
 
-	measured    *measurement  // if the run can stand in for a trial
 	mitigations []models.Cure // that advice may try
-	safest      []models.Cure // its last candidates against a loss
+	recommended []models.Cure // see models.Curer
 	defects     []string      // the quirks behind its incidents
 }
 

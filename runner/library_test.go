@@ -196,12 +196,12 @@ func requireFitsTerminal(t *testing.T, text string) {
 // legend matches a line that would explain a mark of the table.
 var legend = regexp.MustCompile(`(?m)^([*+^-]|\(Nx\)|idle:|drops:|erased:) `)
 
-// checkDefaultReport checks that the default report fits 80 columns, has no legend and names each loss. Searching fixes for the
+// checkDefaultReport checks that the default report fits 80 columns, has no legend and names each loss. Rerunning changes for the
 // whole library takes minutes, so every run gets one of the usual length.
 func checkDefaultReport(t *testing.T, original *result.File) {
 	fix := []result.Advice{{
 		For: "lost", Set: []string{"a=b"}, TradeOff: result.Text{En: strings.Repeat("a high price ", 6)},
-		Note: result.Text{En: strings.Repeat("It has a condition. ", 4) + "CONDITION"},
+		Without: result.WorstSeed{Harms: result.Metrics{"lost": result.Int(1000)}},
 	}}
 	f := *original
 	f.Results = slices.Clone(f.Results)
@@ -214,7 +214,6 @@ func checkDefaultReport(t *testing.T, original *result.File) {
 		for _, lang := range []string{"en", "zh"} {
 			text := rendered(t, "table", &f, lang)
 			require.NotRegexp(t, legend, text)
-			require.Equal(t, strings.Count(text, "a=b"), strings.Count(text, "CONDITION"), "each fix has its note in\n%s", text)
 			requireFitsTerminal(t, text)
 		}
 		words := strings.Join(strings.Fields(rendered(t, "table", &f, "en")), " ")

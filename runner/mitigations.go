@@ -1,6 +1,8 @@
 package runner
 
 import (
+	"slices"
+
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -14,11 +16,17 @@ func Mitigations(sc *scenarios.Scenario, sys *scenarios.System) ([]models.Cure, 
 	}
 	defer x.release()
 
-	var offered judged
-	offered.collectMitigations(x.cluster)
-	for _, m := range offered.safest {
-		m.Against = []string{"lost", "skipped"}
-		offered.mitigations = append(offered.mitigations, m.Last())
+	c, ok := x.cluster.(models.Curer)
+	if !ok {
+		return nil, nil
 	}
-	return offered.mitigations, nil
+	return slices.Concat(c.Cures(), listSafest(c)), nil
+}
+
+func listSafest(c models.Curer) (list []models.Cure) {
+	for _, m := range c.Harden() {
+		m.Against = []string{"lost", "skipped"}
+		list = append(list, m.Last())
+	}
+	return list
 }

@@ -60,10 +60,9 @@ type Options struct {
 	Ablate bool
 	// VetoOnly limits Ablate to the reruns that can refute a cause. The causes are the same, but results have no Needs.
 	VetoOnly bool
-	// Advice is how far to look for changes that would have helped.
+	// Advice says which changes are rerun for the problems of a run.
 	Advice Advice
-	// AdviseOn, if set, chooses the results that get advice, such as those whose advice is going to be printed. It may
-	// also choose from the Spread.Explained of a result.
+	// AdviseOn, if set, chooses the results that get advice, such as those whose advice is going to be printed.
 	AdviseOn func(*result.File) []*result.Result
 	// Progress is told after each run how many are done. Calls may come from several goroutines.
 	Progress func(done, total int, name string)

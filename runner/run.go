@@ -315,11 +315,6 @@ func runJob(ctx context.Context, j job, opt Options, t *task, first func(*judged
 			return nil, err
 		}
 	}
-	isTrial := opt.Advice != NoAdvice && x.equalsTrial()
-	var measured *measurement
-	if isTrial && len(x.lost)+len(x.vanished) > 0 { // a trial does not know the causes of its losses
-		measured = x.measure(checker.Judge(x.input()))
-	}
 	out, err = x.judgeAndFollow(opt.Follow)
 	if errors.Is(err, errStopped) {
 		return x.interrupted(first), nil
@@ -327,27 +322,14 @@ func runJob(ctx context.Context, j job, opt Options, t *task, first func(*judged
 	if err != nil {
 		return nil, err
 	}
-	out.res.Files, out.measured = x.files, measured
-	if isTrial && measured == nil {
-		out.measured = x.measure(out.judge)
-	}
+	out.res.Files = x.files
 	if opt.Trace == nil && opt.History == nil {
 		out.forget()
 	}
-	if opt.Advice != NoAdvice && !opt.unexplained {
-		out.collectMitigations(x.cluster)
+	if c, ok := x.cluster.(models.Curer); ok && opt.Advice != NoAdvice && !opt.unexplained { // the cluster is gone by the time of the reruns
+		out.mitigations, out.recommended = slices.Concat(c.Cures(), listSafest(c)), c.Recommended()
 	}
 	return out, nil
-}
-
-// collectMitigations keeps what a model offers for its cluster, which is gone by the time of the search.
-func (d *judged) collectMitigations(cluster models.Cluster) {
-	if c, ok := cluster.(models.Curer); ok {
-		d.mitigations = c.Cures()
-	}
-	if h, ok := cluster.(models.Hardener); ok {
-		d.safest = h.Harden()
-	}
 }
 
 // check evaluates the expectations of a group of runs. Of an interrupted one those wait that look at a system of which nothing

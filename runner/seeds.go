@@ -141,7 +141,8 @@ func (p *pool) explainOthers(ctx context.Context) error {
 
 	for k, d := range explained.done {
 		checked := wanted[k].res // beside the other systems
-		d.res.Verdict, d.res.Expectations, d.fixFor = checked.Verdict, checked.Expectations, wanted[k].fixFor
+		d.res.Verdict, d.res.Expectations = checked.Verdict, checked.Expectations
+		d.hasLoss = wanted[k].hasLoss
 		*wanted[k] = *d
 	}
 	return nil
@@ -165,9 +166,7 @@ func (d *judged) selectReplays(c *result.Case) (replays []*judged) {
 		replay, selected := &judged{res: other.res}, other.res.Seed == inCell
 		for _, f := range findings {
 			selected = selected || f.Run.Seed == other.res.Seed
-			if f.Main && f.Run.Seed == other.res.Seed {
-				replay.fixFor = append(replay.fixFor, f.Figure)
-			}
+			replay.hasLoss = replay.hasLoss || (f.Rank == impact.RankLoss && f.Run.Seed == other.res.Seed)
 		}
 		if selected {
 			replays = append(replays, replay)
@@ -193,7 +192,7 @@ func (d *judged) spread() *result.SeedSpread {
 		s.Runs = append(s.Runs, run)
 	}
 	for _, replay := range d.replays {
-		if s.Loss == nil && len(replay.fixFor) > 0 && replay.fixFor[0].Rank == impact.RankLoss {
+		if s.Loss == nil && replay.hasLoss {
 			s.Loss = replay.res
 		} else {
 			s.Others = append(s.Others, replay.res)
@@ -224,14 +223,4 @@ func longestOfEachKind(incidents []result.Incident) (longest []result.Incident) 
 		}
 	}
 	return longest
-}
-
-// seedsBeside returns the valid seeds of a run and its repetitions, other than one.
-func (d *judged) seedsBeside(seed uint64) (seeds []uint64) {
-	for _, r := range d.res.WithOtherSeeds() {
-		if r.Seed != seed {
-			seeds = append(seeds, r.Seed)
-		}
-	}
-	return seeds
 }

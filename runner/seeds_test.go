@@ -65,10 +65,9 @@ func TestALossOnOtherSeedsGetsItsCauseAndFix(t *testing.T) {
 	require.NotEmpty(t, loss.Harms[0].Reasons)
 	require.Equal(t, result.Fail, loss.Verdict)
 
-	fix, a := adviceOf(loss)
-	require.Contains(t, fix, "lost: ")
+	a := own.Advice[0]
+	require.Equal(t, "lost", a.For)
 	require.Len(t, a.Seeds, 1+mostOtherSeeds)
-	require.Empty(t, a.LightSeeds)
 	require.NoError(t, sc[0].SetAll(a.Set))
 	for _, r := range run(t, Options{Scenarios: sc, Seeds: a.Seeds, Plain: true}).Results {
 		require.LessOrEqual(t, r.Metrics["lost"], a.Worst, "seed %d", r.Seed)

@@ -8,6 +8,7 @@ import (
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 	"github.com/mqsim/mqsim/sim"
@@ -16,9 +17,9 @@ import (
 // maxConsumers is the most consumers to which a group is advised to grow.
 const maxConsumers = 32
 
-// Around returns a model's mitigations together with those that change the application or an operator's procedure, in
-// order of preference.
-func Around(model []models.Cure, sc *scenarios.Scenario, sys *scenarios.System, r *result.Result) []models.Cure {
+// ListCandidates returns a model's mitigations together with upgrades, and those that change the application or an operator's
+// procedure, in order of preference. None of them changes a fault. defects are the quirks behind the incidents of the run.
+func ListCandidates(model []models.Cure, sc *scenarios.Scenario, sys *scenarios.System, r *result.Result, defects []string) []models.Cure {
 	loss := []string{"lost", "skipped"}
 	scaleOut, overloaded := moreConsumers(sc, sys)
 	expired := overloaded && !slices.ContainsFunc(r.Losses, func(l result.Loss) bool { return l.Cause != "retention" }) &&
@@ -27,36 +28,37 @@ func Around(model []models.Cure, sc *scenarios.Scenario, sys *scenarios.System, 
 		m.Against = append([]string{"read_lagging", "read_degraded"}, metrics...)
 		return m
 	}
-	parked, restart := deadLetterQueue(sc, sys), supervisor(sc, sys)
-	return slices.Concat([]models.Cure{
+	parked := deadLetterQueue(sc, sys)
+	list := slices.Concat(UpgradesPast(r, sys.Table, models.AgainstDowntime, defects...), []models.Cure{
 		models.Mitigation(loss, "processing has to be idempotent, because messages can be redelivered",
 			"consumer.ack=after").Given("ack: auto", "ack: before"),
-		models.Mitigation(loss, "a sending thread waits for each response",
-			"producer.send=sync").Given("send: oneway").
-			Accompanied(listed(model, "producer.retryTimesWhenSendFailed=2", "producer.sendLatencyFaultEnable=true")),
+		models.Mitigation(loss, "a sending thread waits for each response", "producer.send=sync").Given("send: oneway"),
 		against(scaleOut, loss...).Given("retention", "topic.retention.ms", "topic.retention.bytes").If(expired),
-		against(restart, loss...).Given("retention"),
 		sameSubscription(sc, sys),
 		groupPerTopic(sc, sys),
 		startOrder(sc, sys, r),
-		restartOrder(sc, sys),
 		restartAfterCatchUp(sc, sys),
 		rejectOverflow(sc, sys, model),
 		parked.Given("x-delivery-limit"),
-	}, withDeadLetters(withoutOverridden(model, sc, sys), parked), []models.Cure{
-		spacedStops(sc, sys),
-		stopSlowServer(sc, sys, r),
-		restart,
-		against(restart, models.AgainstWrites...).If(showsOn(r, result.WriteSide, backPressure)),
-		withShorterSession(restart, model),
+	}, withDeadLetters(model, parked), []models.Cure{
 		fasterLinks(sc, sys),
-		against(scaleOut, models.AgainstWrites...).Given("slow-consumer").Last().If(overloaded && showsOn(r, result.WriteSide, backPressure)),
 		against(scaleOut).Given("slow-consumer").Last(),
 		against(withPrefetch(scaleOut, model)).Given("slow-consumer").Last(),
 		models.Mitigation([]string{"write_degraded"}, "the application learns of a failure only after it has sent later messages",
 			"producer.send=async").Given(slowWrites...).If(sendsOneByOne(sys)),
-		moreThreads(sc, sys).Given(slowWrites...).If(r.Metrics["write_downtime"] <= whole), // more sends would be caught in it
-	})
+		moreThreads(sc, sys).Given(slowWrites...).If(r.Metrics["write_downtime"] <= result.Int(1)), // more sends would be caught in it
+	}, Upgrades(r, sys.Table))
+	return PutDefaultsFirst(list, sys.Set)
+}
+
+// fasterLinks returns the mitigation for a load that links of up to 1 Gbit/s cannot carry.
+func fasterLinks(sc *scenarios.Scenario, sys *scenarios.System) models.Cure {
+	const bytesPerMbit = 125_000
+	have := sc.HardwareOf(sys).NIC
+	change := fmt.Sprintf("/systems.%s.network.bandwidth=%dMbit", sys.Name, 10*have/bytesPerMbit)
+	m := models.Mitigation(models.AgainstWrites, "it requires a faster network", change)
+	m.Action = i18n.Textf("using links of %s instead of %s", blocker.Bits(10*have), blocker.Bits(have))
+	return m.Given("common.busy-links", "common.interface-saturated").Last().If(have >= bytesPerMbit && have <= 1000*bytesPerMbit)
 }
 
 // slowWrites are the blockers under which each send takes long, but many can be under way at once.
@@ -178,8 +180,7 @@ func moreConsumers(sc *scenarios.Scenario, sys *scenarios.System) (m models.Cure
 	assigned := countAssigned(sys, &s)
 	want := countConsumers(have, assigned, work)
 	consumers, partitions := sc.SizePaths(sys, i, k)
-	shared, canShare := shareFaults(sc, sys, i, k, want)
-	if want > maxConsumers || !canShare {
+	if want > maxConsumers || slices.Contains(listSingledOut(sc, sys), consumerKind) {
 		return m, false
 	}
 	m = models.Mitigation(nil, "the services that the consumers call get more requests at a time", fmt.Sprintf("/%s=%d", consumers, want))
@@ -209,7 +210,7 @@ func moreConsumers(sc *scenarios.Scenario, sys *scenarios.System) (m models.Cure
 			m.Action = i18n.Textf("%s (with more partitions or queues)", action)
 		}
 	}
-	return m.And(shared...).Whole(), work > int64(have)*1_000_000
+	return m, work > int64(have)*1_000_000
 }
 
 // growthOfGroup describes added consumers in terms of their whole group, if their entry is only a part of it.
@@ -265,7 +266,9 @@ func startOrder(sc *scenarios.Scenario, sys *scenarios.System, r *result.Result)
 			late = e.Host
 		}
 	}
-	m := startingFirst(late)
+	m := models.Mitigation(models.AgainstDowntime, "the node that stopped last has to be able to start").Given("awaiting-tables").
+		Noting("If it cannot, rabbitmqctl force_boot starts another node without it, which loses what only that node had.")
+	m.Action = i18n.Textf("starting %s first (the node that stopped last)", late)
 	for i, o := range sc.Operations {
 		if starts(i) && (i == first || slices.Contains(o.Order, late)) {
 			order := slices.Clone(o.Order)
@@ -283,45 +286,6 @@ func startOrder(sc *scenarios.Scenario, sys *scenarios.System, r *result.Result)
 	return m.If(len(m.Set) > 1)
 }
 
-// startingFirst returns the mitigation, still without changes, that starts the node that stopped last before the others.
-func startingFirst(node string) models.Cure {
-	m := models.Mitigation(models.AgainstDowntime, "the node that stopped last has to be able to start").Given("awaiting-tables").
-		Noting("If it cannot, rabbitmqctl force_boot starts another node without it, which loses what only that node had.")
-	m.Action = i18n.Textf("starting %s first (the node that stopped last)", node)
-	return m.Whole()
-}
-
-// restartOrder is startOrder for nodes that stop faults shut down: the two exchange the ends of their faults.
-func restartOrder(sc *scenarios.Scenario, sys *scenarios.System) models.Cure {
-	early, late := -1, -1
-	end := func(i int) sim.Time { return sc.Faults[i].At.Min + sc.Faults[i].Duration }
-	for i, f := range sc.Faults {
-		if f.Action != "stop" || !f.Concerns(sys.Name) || !isOnce(&f) || !slices.Contains(sys.Hosts, f.Selector.Text) {
-			continue
-		}
-		if early < 0 || end(i) < end(early) {
-			early = i
-		}
-		if late < 0 || f.At.Min > sc.Faults[late].At.Min {
-			late = i
-		}
-	}
-	if early == late || end(early) <= sc.Faults[late].At.Min {
-		return models.Cure{}
-	}
-	m := startingFirst(sc.Faults[late].Selector.Text)
-	m.Set = []string{
-		fmt.Sprintf("/faults[%d].duration=%s", late, end(early)-sc.Faults[late].At.Min),
-		fmt.Sprintf("/faults[%d].duration=%s", early, end(late)-sc.Faults[early].At.Min),
-	}
-	return m
-}
-
-// isOnce reports whether a fault begins and ends once, at fixed times.
-func isOnce(f *faults.Spec) bool {
-	return f.When == nil && f.Every == 0 && f.Duration > 0 && f.At.Min == f.At.Max
-}
-
 // restartAfterCatchUp returns the mitigation for a rolling restart that goes on to the next server too early.
 func restartAfterCatchUp(sc *scenarios.Scenario, sys *scenarios.System) models.Cure {
 	m := models.Mitigation(models.AgainstFailure, "the rolling restart takes longer").Whole()
@@ -334,50 +298,8 @@ func restartAfterCatchUp(sc *scenarios.Scenario, sys *scenarios.System) models.C
 	return m.Given(tooFewReplicas...)
 }
 
-// withoutOverridden leaves out the changes of the replication factor if a reassignment sets the replicas. They would
-// only change what that operation moves.
-func withoutOverridden(cures []models.Cure, sc *scenarios.Scenario, sys *scenarios.System) []models.Cure {
-	reassigns := slices.ContainsFunc(sc.Operations, func(o faults.Operation) bool { return o.Do == "reassign" && o.Concerns(sys.Name) })
-	return slices.DeleteFunc(slices.Clone(cures), func(m models.Cure) bool {
-		return reassigns && slices.ContainsFunc(m.Set, func(change string) bool { return strings.HasPrefix(change, "topic.replication.factor=") })
-	})
-}
-
 // tooFewReplicas are the blockers of a cluster in which too many servers are down at once.
 var tooFewReplicas = []string{"isr-below-minimum", "no-majority", "no-controller", "no-eligible-leader", "unsynced-mirror-promoted"}
-
-// spacedStops returns the mitigation for graceful stops that follow each other too closely, if the scenario has nothing
-// else that their timing could matter to. The load is extended by as much as the last stop is delayed.
-func spacedStops(sc *scenarios.Scenario, sys *scenarios.System) models.Cure {
-	const pause = 20 * sim.Second
-	m := models.Mitigation(models.AgainstFailure, "the maintenance takes longer").Whole().
-		Noting("In production, wait until all replicas are in sync instead of for a fixed time.")
-	m.Action = i18n.Textf("stopping each server only %d s after the previous one is restarted", int(pause/sim.Second))
-	var previous, free, delay sim.Time // the start of the previous stop, and when the next one may start
-	for i, f := range sc.Faults {
-		if !f.Concerns(sys.Name) {
-			continue
-		}
-		if f.Action != "stop" || !isOnce(&f) || (free > 0 && f.At.Min <= previous) {
-			return models.Cure{}
-		}
-		if f.Stagger > 0 {
-			others := sim.Time(len(sys.Hosts) - 1) // at most
-			if len(sc.Faults) > 1 || f.Stagger >= f.Duration+pause {
-				return models.Cure{}
-			}
-			m.Set, delay = append(m.Set, fmt.Sprintf("/faults[%d].stagger=%s", i, f.Duration+pause)), others*(f.Duration+pause-f.Stagger)
-			break
-		}
-		delay = max(delay, free-f.At.Min)
-		if delay > 0 {
-			m.Set = append(m.Set, fmt.Sprintf("/faults[%d].at=%s", i, f.At.Min+delay))
-		}
-		previous, free = f.At.Min, f.At.Min+delay+f.Duration+pause
-	}
-	return m.And(fmt.Sprintf("/duration=%s", sc.Duration+delay)).Given(append([]string{"broker.transaction.state.log.min.isr"}, tooFewReplicas...)...).
-		If(len(sc.OperationsOf(sys.Name)) == 0)
-}
 
 // rejectOverflow returns the mitigation for an operator's policy that limits the length of queues and drops what exceeds it.
 func rejectOverflow(sc *scenarios.Scenario, sys *scenarios.System, model []models.Cure) models.Cure {

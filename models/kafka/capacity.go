@@ -83,11 +83,9 @@ func (c *Cluster) capacityCures() []models.Cure {
 	}
 	request := c.cfg.FitMessages(models.ProducerSection, "max.request.size")
 	batch := c.cfg.FitMessages(models.Topic, "max.message.bytes")
-	both := request
-	both.Set = slices.Concat(request.Set, batch.Set)
 	return []models.Cure{
 		models.Mitigation(models.AgainstDowntime, "older messages are deleted sooner, whether or not they have been consumed",
 			retention...).Named("retention.bytes").Given("topic.retention.bytes"),
-		batch, request, both,
+		batch, request.And(batch.Set...),
 	}
 }

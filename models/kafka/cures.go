@@ -43,12 +43,12 @@ func (c *Cluster) Cures() []models.Cure {
 }
 
 func idempotent(tradeOff i18n.Msg) models.Cure {
-	return models.Mitigation([]string{"duplicates", "reordered"}, tradeOff, "producer.enable.idempotence=true")
+	return models.Mitigation([]string{"duplicates", "reordered"}, tradeOff, "producer.enable.idempotence=true").For("duplicates", "reordered")
 }
 
 // allAcks makes producers wait for the in-sync replicas.
 func allAcks() models.Cure {
-	return models.Mitigation(models.AgainstLoss, costOfAcks, "producer.acks=all").Accompanied(idempotent(costOfInFlight))
+	return models.Mitigation(models.AgainstLoss, costOfAcks, "producer.acks=all").For("lost", "skipped").Accompanied(idempotent(costOfInFlight))
 }
 
 func cleanElections() models.Cure {
@@ -72,6 +72,13 @@ func (c *Cluster) threeReplicas() models.Cure {
 func (c *Cluster) Harden() []models.Cure {
 	hasThree := len(c.brokers) >= 3
 	return []models.Cure{allAcks().Plus(cleanElections(), c.threeReplicas().If(hasThree), c.twoInSync().If(hasThree), flushEachBatch())}
+}
+
+// Recommended returns the setup of the manual's "Availability and Durability Guarantees".
+func (c *Cluster) Recommended() []models.Cure {
+	servers := models.Mitigation(nil, costOfMachines, "brokers=3").If(len(c.brokers) < 3)
+	offsets := c.cfg.Raise(nil, costOfReplicas, models.Broker, "offsets.topic.replication.factor", 3)
+	return []models.Cure{allAcks(), models.Combine(servers, c.threeReplicas(), offsets, c.twoInSync()), idempotent(costOfInFlight), cleanElections()}
 }
 
 // longerDelivery restores the default of delivery.timeout.ms.
@@ -142,7 +149,7 @@ func (c *Cluster) availabilityMitigations() []models.Cure {
 	}
 	return []models.Cure{
 		cfg.Raise(append([]string{"skipped", "duplicates"}, models.AgainstReads...), costOfReplicas,
-			models.Broker, "offsets.topic.replication.factor", replicas).Named("offsets-copies").
+			models.Broker, "offsets.topic.replication.factor", replicas).Named("offsets-copies").For("no-coordinator").
 			Noting("If __consumer_offsets exists, add replicas to all its partitions with kafka-reassign-partitions.sh."),
 		cfg.Raise(down, costOfReplicas, models.Broker, "transaction.state.log.replication.factor", replicas).Noting(reassign).Given("no-coordinator"),
 		cfg.Lower(down, "the state of a transaction may then be stored on only two replicas", models.Broker, "transaction.state.log.min.isr", 2).
@@ -232,15 +239,14 @@ func (c *Cluster) clientMitigations() []models.Cure {
 		session = session.Noting("A static member then avoids a rebalance only if it restarts within that time.")
 	}
 	idempotence := idempotent(costOfIdempotence)
-	usualRemedy := i18n.Msg("The usual remedy is enable.idempotence=true, which requires acks=all.")
+	usualFix := i18n.Msg("The usual fix is enable.idempotence=true, which requires acks=all.")
 	if !cfg.Set.Has(models.ProducerSection, "enable.idempotence") {
-		usualRemedy = "From Kafka 0.11 on, an idempotent producer keeps the order."
+		usualFix = "From Kafka 0.11 on, an idempotent producer keeps the order."
 	}
 	safeRetries := idempotence.And("producer.acks=all")
 	return []models.Cure{
-		models.Mitigation(slow, "a record is skipped after its fourth failure",
-			"consumer.error.handler.max.retries=3").Given("redelivery").Dropping().
-			Noting("Save the skipped records to a dead-letter topic, or they are lost."),
+		models.Mitigation(slow, "a failing record is skipped, so save it to a dead-letter topic",
+			"consumer.error.handler.max.retries=3").Given("redelivery").Dropping(),
 		c.pollRecords(50),
 		c.pollRecords(5),
 		cfg.Raise(slow, costOfHang, models.ConsumerSection, "max.poll.interval.ms", 300000).If(cfg.AnyConsumer(processes)),
@@ -269,13 +275,13 @@ func (c *Cluster) clientMitigations() []models.Cure {
 		idempotence,
 		safeRetries,
 		cfg.Lower([]string{"reordered"}, "only one request is in flight, which lowers throughput",
-			models.ProducerSection, "max.in.flight.requests.per.connection", 1).Noting(usualRemedy),
-		cfg.Raise([]string{"failed_sends"}, costOfRetries, models.ProducerSection, "retries", math.MaxInt32).Accompanied(safeRetries),
-		longerDelivery(cfg, []string{"failed_sends"}).Outlasting(),
+			models.ProducerSection, "max.in.flight.requests.per.connection", 1).Noting(usualFix),
+		cfg.Raise([]string{"failed_sends"}, costOfRetries, models.ProducerSection, "retries", math.MaxInt32).Accompanied(safeRetries).For("failed_sends"),
+		longerDelivery(cfg, []string{"failed_sends"}).For("failed_sends").Outlasting(),
 		longerDelivery(cfg, []string{"duplicates", "reordered"}).Given("resend").Outlasting().
 			Noting("The library then retries instead of the application. Its retries leave no duplicates only with enable.idempotence=true."),
 		cfg.Raise([]string{"failed_sends"}, "messages wait in the producer's memory for up to ten minutes",
-			models.ProducerSection, "delivery.timeout.ms", 600000).Outlasting(),
+			models.ProducerSection, "delivery.timeout.ms", 600000).For("failed_sends").Outlasting(),
 		cfg.Raise(models.AgainstWrites, "each partition's open batch takes that much of buffer.memory", models.ProducerSection, "batch.size", 262144).
 			Given("producer.batch.size", "harm.backlog").Last(),
 	}

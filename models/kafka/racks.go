@@ -54,9 +54,8 @@ func (c *Cluster) zoneCures() []models.Cure {
 	}
 	spread := models.Mitigation(models.AgainstFailure, "every partition then replicates between zones", racks...).Named("rack-awareness").Whole()
 	spread.Action = i18n.T("setting broker.rack to each broker's zone")
-	spread.Removes = "common.same-zone"
 	return []models.Cure{
-		spread.Noting("broker.rack affects only new topics; move existing ones with kafka-reassign-partitions.sh.").
+		spread.For("common.same-zone").Noting("broker.rack affects only new topics; move existing ones with kafka-reassign-partitions.sh.").
 			If(c.racks() == nil && len(racks) == len(c.brokers) && len(c.cfg.System.ZoneNames()) > 1),
 		c.cfg.ThirdZone(),
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	costOfQuorum  i18n.Msg = "every message is written to disk on a majority of the nodes; global QoS and some queue arguments are not supported"
+	costOfQuorum  i18n.Msg = "each message goes to disk on a majority of nodes; global QoS and some queue arguments are not supported"
 	costOfNodes   i18n.Msg = "it requires more machines"
 	costOfLength  i18n.Msg = "a longer queue uses more memory and disk space"
 	costOfStream  i18n.Msg = "the stream uses more disk space"
@@ -23,7 +23,9 @@ const (
 	costOfHeartbeat i18n.Msg = "a client that sends no heartbeat for twice the timeout is disconnected"
 
 	onePolicy i18n.Msg = "Only one policy applies to a queue, so add this to its current policy, if it has one." // policies.md
-	dropsAt20 i18n.Msg = "without a dead letter exchange, a message is dropped after 20 deliveries"              // quorum-queues.md, since 4.0
+	// quorum-queues.md
+	costOfQuorumSince4 i18n.Msg = "each message goes to disk on a majority of nodes, and is dropped after 20 deliveries unless the queue has a dead letter exchange; " +
+		"global QoS and some queue arguments are not supported"
 )
 
 // usualDeliveryLimit is the default since 4.0. A message that exhausts it needs no more attempts.
@@ -89,25 +91,45 @@ func (c *Cluster) onLiveQueues(against []string, tradeOff i18n.Msg, name, value 
 func (c *Cluster) quorumQueues(against []string) models.Cure {
 	m := models.Mitigation(against, costOfQuorum, "queue.x-queue-type=quorum").Named("quorum-queues").Noting("Clients must be able to reconnect to any node.")
 	if c.cfg.Set.AtLeast("4.0") {
-		m.TradeOff = i18n.Join([]i18n.Text{m.TradeOff, dropsAt20.Text()}, "; ")
+		m.TradeOff = costOfQuorumSince4.Text()
 	}
 	return m.If(c.anyQueue(isType("classic")) && !c.anyQueue(isType("stream")))
 }
 
 // publisherConfirms returns the Cure for producers that wait for no response. One that waits also waits on a dead connection.
 func (c *Cluster) publisherConfirms() models.Cure {
-	return models.Mitigation(models.AgainstLoss, "the producer has to wait for confirms and handle nacks", "producer.confirms=true").
+	return models.Mitigation(models.AgainstLoss, "the producer has to wait for confirms and handle nacks", "producer.confirms=true").For("lost").
 		Accompanied(c.shorterHeartbeat())
 }
 
 func onDisk(change string) models.Cure {
-	return models.Mitigation(models.AgainstLoss, "every message is written to disk", change)
+	return models.Mitigation(models.AgainstLoss, "every message is written to disk", change).For("lost")
 }
 
 // Harden returns the settings with which a confirmed message is in a queue that keeps it. Only a quorum queue flushes it on a majority.
 func (c *Cluster) Harden() []models.Cure {
 	m := c.publisherConfirms().Plus(onDisk("producer.delivery_mode=2"), models.Mitigation(nil, costOfReturns, "producer.mandatory=true"))
 	return []models.Cure{m, m.Plus(onDisk("queue.durable=true"), c.quorumQueues(nil).If(c.cfg.Set.AtLeast("3.8")))}
+}
+
+// Recommended returns quorum queues on three nodes, publisher confirms, and clients that soon leave a dead node (reliability.md).
+func (c *Cluster) Recommended() []models.Cure {
+	quorum := c.quorumQueues(nil).Plus(onDisk("queue.durable=true"), c.upgradeForQuorum())
+	servers := models.Mitigation(nil, costOfNodes, "nodes=3").If(len(c.nodes) < 3)
+	return []models.Cure{quorum, servers, c.publisherConfirms(), onDisk("producer.delivery_mode=2"), c.shorterHeartbeat(), interruptPublish(), c.otherNodes()}
+}
+
+// upgradeForQuorum returns the upgrade that a version needs before its quorum queues can be relied on.
+func (c *Cluster) upgradeForQuorum() models.Cure {
+	outdated := c.cfg.Set.Quirk("fresh-channel-nacked") || !c.cfg.Set.AtLeast("3.8")
+	return models.Mitigation(nil, models.CostOfUpgrade, "version=3.13").If(outdated)
+}
+
+// interruptPublish returns the Cure for producers whose publish blocks on a dead connection.
+func interruptPublish() models.Cure {
+	return models.Mitigation(models.AgainstDowntime, "the application has to close the socket from a second thread", "producer.interrupt_blocked_publish=true").
+		Noting("This concerns only libraries whose publish blocks on a full socket, such as amqp091-go.").
+		Noting("There, Close blocks too: use CloseDeadline, reconnect, and resend what is unconfirmed.")
 }
 
 // queueMitigations are against messages that a healthy cluster drops, rejects or cannot get rid of.
@@ -162,7 +184,7 @@ func (c *Cluster) queueMitigations() []models.Cure {
 	}
 	const costOfKeeping i18n.Msg = "the queue keeps growing while it has no consumer"
 	keep := func(flag string) models.Cure {
-		return models.Mitigation(append([]string{"skipped"}, full...), costOfKeeping, "queue."+flag+"=false").
+		return models.Mitigation(append([]string{"skipped"}, full...), costOfKeeping, "queue."+flag+"=false").For("lost").
 			If(c.anyQueue(func(set *models.Resolved) bool { return set.Bool(models.Queue, flag) }))
 	}
 	confirms, persistent, durable := c.publisherConfirms(), onDisk("producer.delivery_mode=2"), onDisk("queue.durable=true")
@@ -308,10 +330,10 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 	if c.onlyDiskAlarm() { // it blocks quorum queues too, unless the full disk crashes their node
 		quorum.Against = loss
 	}
-	upgrade := models.Mitigation(nil, models.CostOfUpgrade, "version=3.13")
-	outdated := cfg.Set.Quirk("fresh-channel-nacked") || !cfg.Set.AtLeast("3.8")
+	upgrade := c.upgradeForQuorum()
+	outdated := len(upgrade.Set) > 0
 	members := func(n int64) models.Cure {
-		return cfg.Raise(down, "every message is replicated to more nodes", models.Queue, "x-quorum-initial-group-size", n).If(!classic)
+		return cfg.Raise(down, "every message is replicated to more nodes", models.Queue, "x-quorum-initial-group-size", n).For("no-majority").If(!classic)
 	}
 	pauseMinority := func(against ...string) models.Cure {
 		m := models.Mitigation(against, "nodes in a minority stop serving their clients", "broker.cluster_partition_handling=pause_minority")
@@ -331,9 +353,7 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 		Detecting(sim.Time(tickTime) * sim.Second * 5 / 4)
 	ticks := anyTicks.If(!mirrored) // their split loses messages at the next restart, even with pause_minority
 	heartbeat, roam := c.shorterHeartbeat(), c.otherNodes()
-	interrupt := models.Mitigation(down, "the application has to close the socket from a second thread", "producer.interrupt_blocked_publish=true").
-		Noting("This concerns only libraries whose publish blocks on a full socket, such as amqp091-go.").
-		Noting("There, Close blocks too: use CloseDeadline, reconnect, and resend what is unconfirmed.")
+	interrupt := interruptPublish()
 	return []models.Cure{
 		interrupt.Given("producer.interrupt_blocked_publish"),
 		models.Mitigation(down, "a node in a minority goes on confirming messages for its classic queues", "broker.cluster_partition_handling=ignore").
@@ -382,7 +402,8 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 		roam.Plus(heartbeat),
 		ticks.Plus(heartbeat).Named(heartbeat.ID), // the same fix as the next, for another cause
 		heartbeat.Plus(ticks),
-		pauseMinority(down...).Plus(ticks), // its clients then move to the majority, and the nodes rejoin when the network heals
+		// Its clients then move to the majority, and the nodes rejoin when the network heals.
+		pauseMinority(down...).Plus(ticks).For("rabbitmq.minority-keeps-running"),
 		quorum.Plus(pauseMinority(), anyTicks).If(mirrored && nodes >= 3),
 		models.Mitigation(models.AgainstReads, costOfHeartbeat, "consumer.heartbeat=5").Given("consumer.heartbeat").
 			If(cfg.Highest(models.ConsumerSection, "heartbeat") > 5),
@@ -393,7 +414,7 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 func (c *Cluster) clientMitigations() []models.Cure {
 	slow := []string{"read_lagging", "read_degraded"}
 	return []models.Cure{
-		c.prefetch(append([]string{"duplicates"}, slow...), 20),
+		c.prefetch(append([]string{"duplicates"}, slow...), 20).For("duplicates", "slow-consumer"),
 		c.prefetch(slow, 1).Given("consumer.prefetch"),
 	}
 }

@@ -20,7 +20,7 @@ const (
 	costOfPolling     i18n.Msg = "clients query the NameServers more often"
 	costOfLongerSends i18n.Msg = "a send to a failed broker blocks for longer"
 	// BrokerStartup.buildBrokerController
-	costOfControllers i18n.Msg = "it requires controllers, which override brokerId and brokerRole; every send waits for the in-sync slaves"
+	costOfControllers i18n.Msg = "it needs controllers, and sends wait for slaves; the controllers override brokerId and brokerRole"
 
 	syncMaster, syncFlush = "broker.brokerRole=SYNC_MASTER", "broker.flushDiskType=SYNC_FLUSH"
 
@@ -46,8 +46,7 @@ func (c *Cluster) Cures() []models.Cure {
 	if !elects {
 		costOfSecondSlave = "it requires another slave, and only one of the two must have each message"
 	}
-	polling := c.cfg.Lower(down, costOfPolling, models.ProducerSection, "pollNameServerInterval", 5000).
-		And("consumer.pollNameServerInterval=5000").Noting(staleRoute)
+	polling := c.fasterPolls()
 	avoid := models.Mitigation(writes, "a broker that responded slowly once receives no traffic for a while",
 		"producer.sendLatencyFaultEnable=true").Named("send-latency").
 		Noting("It does not help consumers, gRPC clients, or sends that select their queue.")
@@ -91,7 +90,7 @@ func (c *Cluster) Cures() []models.Cure {
 		c.cfg.BelowIdleTimeout("clients send more heartbeats", "heartbeatBrokerInterval", sim.Millisecond),
 		models.Mitigation(append([]string{"skipped"}, models.AgainstReads...),
 			"a message moves to the dead-letter queue after its fourth failure",
-			"consumer.maxReconsumeTimes=3").Given("consumer.suspendCurrentQueueTimeMillis", "consumer.maxReconsumeTimes").
+			"consumer.maxReconsumeTimes=3").Given("consumer.suspendCurrentQueueTimeMillis", "consumer.maxReconsumeTimes").Dropping().
 			If(c.cfg.AnyConsumer(retriesOften)),
 		models.Mitigation(loss, "a broker whose disk goes on filling rejects messages instead", "broker.cleanFileForciblyEnable=false").
 			Given("diskSpaceCleanForciblyRatio=" + set.Str(models.Broker, "diskSpaceCleanForciblyRatio")),
@@ -109,7 +108,8 @@ func (c *Cluster) Cures() []models.Cure {
 			models.Broker, "rebalanceLockMaxLiveTime", 15000).Given("broker.rebalanceLockMaxLiveTime").
 			And("consumer.rebalanceLockMaxLiveTime=10000", "consumer.rebalanceLockInterval=5000").Whole().
 			Noting("Change the consumers first, or the broker expires locks that they still use."),
-		models.Mitigation(append([]string{"duplicates"}, loss...), costOfClean, "broker.enableElectUncleanMaster=false").If(mode == "controller"),
+		models.Mitigation(append([]string{"duplicates"}, loss...), costOfClean, "broker.enableElectUncleanMaster=false").
+			For("skipped").If(mode == "controller"),
 		withSendOK(waitForDisk).Given("unsynced-page-cache", "process-buffer", "flushDiskType=ASYNC_FLUSH", "#8539"),
 		allAck.If(mode == "controller"),
 		withSendOK(c.withAllAck(models.Mitigation(loss, costOfMinInSync, "broker.minInSyncReplicas=2")).Plus(secondSlave.If(slaves == 1))).
@@ -131,7 +131,7 @@ func (c *Cluster) Cures() []models.Cure {
 		models.Mitigation(down, "it requires more machines", "controllers=3").
 			Given("no-controller", "no-majority").If(mode == "controller" && set.Int(models.Topology, "controllers") < 3),
 		c.cfg.Raise(writes, "a send that is retried after a timeout can be stored twice",
-			models.ProducerSection, "retryTimesWhenSendFailed", 2).If(groups > 1),
+			models.ProducerSection, "retryTimesWhenSendFailed", 2).For("failed_sends").If(groups > 1),
 		c.shorterCatchUp(),
 		detection,
 		polling.If(elects),
@@ -140,14 +140,14 @@ func (c *Cluster) Cures() []models.Cure {
 		polling.Plus(allAck).If(mode == "controller"),
 		// Without the defect, consumers wait for the route instead.
 		c.upgradeClients(down).Plus(polling).Given(rulePullOnClosedConnection.ID).If(elects),
-		avoid.If(groups > 1),
+		avoid.For("write_downtime", "write_degraded").If(groups > 1),
 		// Giving up a guarantee hides the statuses that report its breach, so it is no mitigation for weak acknowledgements.
 		models.Mitigation(writes, "a power loss can then lose acknowledged messages that no other broker has",
 			"broker.flushDiskType=ASYNC_FLUSH").Named("flush").Given("broker.flushDiskType").Last().If(slaves > 0).
 			Noting("It helps only while the page cache absorbs the writes, as mqsim assumes. On a real machine, a slow disk can block them too."),
 		secondGroup,
 		models.Mitigation([]string{"read_lagging"}, "the consumers are no longer throttled", "consumer.pullInterval=0").Given("consumer.pullInterval"),
-		secondGroup.Plus(avoid),
+		secondGroup.Plus(avoid).For("disk-full", "disk-slow"), // these cause no failover
 		models.Mitigation([]string{"read_downtime"}, "consumers may read from a lagging slave",
 			"broker.slaveReadEnable=true").Named("slave-reads").If(slaves > 0).
 			Noting("If the master returns with fewer messages than consumers have read from its slave, they skip new ones."),
@@ -167,13 +167,14 @@ func (c *Cluster) Cures() []models.Cure {
 		models.Mitigation([]string{"lost", "weak_acks"},
 			"a message with a status other than SEND_OK is stored twice",
 			"producer.retryAnotherBrokerWhenNotStoreOK=true").If(groups > 1),
-		c.cfg.Raise([]string{"failed_sends"}, costOfLongerSends, models.ProducerSection, "sendMsgTimeout", 10000).Outlasting(),
+		c.cfg.Raise([]string{"failed_sends"}, costOfLongerSends, models.ProducerSection, "sendMsgTimeout", 10000).For("RemotingTooMuchRequestException").Outlasting(),
 		heartbeats,
 		c.cfg.Lower([]string{"read_downtime"}, "consumers ask the brokers for the members of their group more often",
 			models.ConsumerSection, "rebalanceWaitInterval", 2000).Given("consumer.rebalanceWaitInterval"),
 		heartbeats.Plus(c.cfg.Lower(down, costOfPolling, models.ConsumerSection, "pollNameServerInterval", 5000)),
 		models.Mitigation([]string{"skipped"},
 			"a group without committed offsets reads the whole topic", "consumer.consumeFromWhere=CONSUME_FROM_FIRST_OFFSET"),
+		requireSendOK().Given("FLUSH_SLAVE_TIMEOUT", "FLUSH_DISK_TIMEOUT", "SLAVE_NOT_AVAILABLE").For("lost"),
 	})
 }
 
@@ -198,8 +199,28 @@ func (c *Cluster) Harden() []models.Cure {
 	return []models.Cure{m}
 }
 
+// Recommended returns controller mode with synchronous replication, and clients that follow a failover soon. Older versions
+// need an upgrade: they have automatic failover only with DLedger, which has a known defect that loses messages in each of them.
+func (c *Cluster) Recommended() []models.Cure {
+	set := c.cfg.Set
+	failover := models.Combine(
+		models.Mitigation(nil, costOfControllers, "mode=controller").If(set.Str(models.Topology, "mode") != "controller"),
+		c.withAllAck(models.Mitigation(nil, costOfAllAck)),
+		models.Mitigation(nil, costOfThree, "slaves=2").If(set.Int(models.Topology, "slaves") == 0),
+		models.Mitigation(nil, costOfClean, "broker.enableElectUncleanMaster=false"),
+		models.Mitigation(nil, models.CostOfUpgrade, "version=5.3").If(!set.AtLeast("5.2")),
+		requireSendOK())
+	return []models.Cure{failover, c.fasterPolls()}
+}
+
+// fasterPolls returns the mitigation for clients that keep a stale route.
+func (c *Cluster) fasterPolls() models.Cure {
+	return c.cfg.Lower(models.AgainstDowntime, costOfPolling, models.ProducerSection, "pollNameServerInterval", 5000).
+		And("consumer.pollNameServerInterval=5000").Noting(staleRoute)
+}
+
 func requireSendOK() models.Cure {
-	return models.Mitigation(nil, "a send with another status fails, although its message may be stored", "producer.requireSendOK=true")
+	return models.Mitigation(models.AgainstLoss, "a send with another status fails, although its message may be stored", "producer.requireSendOK=true")
 }
 
 // withSendOK completes a mitigation with which a send waits for a disk or a slave. If that wait fails, the send still returns

@@ -34,13 +34,13 @@ function fixOf(run, advice) {
     return own(advice.set[i]) ? settingOf(run.name, set) : {set};
   });
   const text = advice.plan
-    ? say('Plan for %s: %s', run.title, local(advice.plan.goal))
+    ? say('Migrate %s: %s', run.title, local(advice.action))
     : say('Fix %s: %s', run.title, settings.map(settingName).join(', '));
   const apply = button(text, () => page.act.fix(edits.reduce(withEdit, page.steps.now)), 'primary');
   apply.id = 'fix';
   /** @type {HTMLElement[]} */
   const parts = [apply];
-  if (advice.trade_off) parts.push(make('small', {textContent: say('Trade-off: %s', local(advice.trade_off))}));
+  if (advice.trade_off) parts.push(make('small', {textContent: say('Cost: %s', local(advice.trade_off))}));
   if (advice.note) parts.push(make('small', {id: 'fix-note', textContent: local(advice.note)}));
   if (advice.plan) parts.push(describePlan(advice.plan.links || []));
   return parts;
@@ -64,7 +64,7 @@ export function endingButtons() {
     const slot = make('span', {className: 'fix'}, make('small', {textContent: say('Looking for a fix for %s …', worst.title)}));
     page.advice ??= adviceFor(worst);
     page.advice.then(
-      advice => slot.replaceChildren(...(advice ? fixOf(worst, advice) : [make('small', {textContent: say('mqsim found no setting that helps %s.', worst.title)})])),
+      advice => slot.replaceChildren(...(advice ? fixOf(worst, advice) : [make('small', {textContent: say('The changes that mqsim reran do not help %s.', worst.title)})])),
       () => slot.remove(),
     );
     out.push(slot);

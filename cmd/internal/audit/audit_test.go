@@ -79,7 +79,7 @@ const kraft = "server.properties\nprocess.roles=broker,controller\nnode.id=1\nco
 
 const asItComes = kraft + "offsets.topic.replication.factor=1\ntransaction.state.log.replication.factor=1\n"
 
-const onlySendOK = "treating every status other than SEND_OK as a failure"
+const onlySendOK = "counting only SEND_OK as success"
 
 func rocketGroups(settings string) (files []string) {
 	for _, name := range []string{"a", "b"} {

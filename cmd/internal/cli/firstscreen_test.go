@@ -19,11 +19,11 @@ func TestTheFirstScreenTellsWhatHappened(t *testing.T) {
 		"Injected: kill primary at 10 s for 45 s", "throughput",
 		"kafka 0 0 20/s writes 16–19 s", "rocketmq 0", "writes 47–50 s", "reads 15–25 s", "rabbitmq-classic 0", "rabbitmq-mirrored 0", "writes 0.4–0.9 s",
 		"kafka: no message was lost; writes were down for", "with ZooKeeper", "ZooKeeper session",
-		"Fix zookeeper.session.timeout.ms=6000", "writes 19 s →", "reads 17 s →", "Cost",
+		"nothing changes 0 0 19 s 17 s", "zookeeper.session.timeout.ms=6000", "Cost",
 		"rocketmq: no message was lost; writes were down for", "No writes", "no slave is promoted", "No reads",
-		"Plan automatic failover", "writes 50 s →", "reads 25 s →", "Cost",
+		"nothing changes 0 996 50 s 25 s", "automatic failover", "Cost: a migration",
 		"rabbitmq-classic: no message was lost; writes were down for", "no other node has the queue",
-		"Plan quorum queues", "Cost", "migrating can stop service",
+		"quorum queues", "Cost: a migration", "its steps can cause downtime or loss",
 		"Lesson: Kafka elects a new leader", "--timeline", "See also: mqsim run production-crash",
 	} {
 		_, after, found := strings.Cut(rest, phrase)
@@ -80,19 +80,6 @@ func TestATerminalGetsTheSameReport(t *testing.T) {
 	require.Equal(t, codeOK, run(realEngine{}, args, streams{
 		out: &terminal, err: &progress, outWidth: 80, errTerminal: true, env: func(name string) string { return map[string]string{"NO_COLOR": "1"}[name] },
 	}))
-	require.Contains(t, terminal.String(), "Fix   zookeeper.session.timeout.ms")
+	require.Contains(t, terminal.String(), "zookeeper.session.timeout.ms=6000")
 	require.Equal(t, piped(t, args...), terminal.String())
-}
-
-// The default table leaves out a fix for the lag of this system. The forms that print it still get it.
-func TestFormsThatPrintMoreGetEveryFix(t *testing.T) {
-	args := []string{"run", "failover", "--systems", "rabbitmq-mirrored", "--other-seeds", "0"}
-	var table oneRun
-	table.print(t, args...)
-	require.Empty(t, table.file.Results[0].Advice)
-	for _, flag := range []string{"--timeline", "--format=json"} {
-		var more oneRun
-		more.print(t, append(args, flag)...)
-		require.NotEmpty(t, more.file.Results[0].Advice, flag)
-	}
 }

@@ -79,7 +79,7 @@ func (a *app) runCommand() *cobra.Command {
 	fs.BoolVar(&o.picture, "picture", false, a.say("include playback data in JSON: the state of replicas and connections over time"))
 	fs.BoolVarP(&o.quiet, "quiet", "q", false, a.say("show neither progress nor warnings"))
 	o.advice = choice{value: "quick", words: []string{"off", "quick", "full"}}
-	fs.Var(&o.advice, "advice", a.say("look for fixes and test them: off, quick (one fix per system, if there are at most 12 runs) or full"))
+	fs.Var(&o.advice, "advice", a.say("rerun the faults with changes that could help: off, quick (up to three per system, if there are at most 12 runs) or full"))
 	mustComplete(c, "advice", o.advice.words)
 	must(c, "systems", a.systemsFlag)
 	must(c, "set", a.setFlag)

@@ -40,10 +40,10 @@ var tutorialClaims = []tutorialClaim{
 	{flags: []string{"--advice=off"}, prints: []string{`Kafka .*RocketMQ .*RabbitMQ .*Injected: kill primary`, `EXPECTATIONS \d+ met Details`}},
 	{prints: []string{`orders.yaml: ok`}},
 	{
-		prints:  []string{`cover 10 seeds`, `went on acknowledging messages by itself`, `Fix acks=all in the producers: lost \d+ → 0`, `✗ kafka: problems == 0`},
+		prints:  []string{`cover 10 seeds`, `went on acknowledging messages by itself`, `acks=all in the producers 0 `, `✗ kafka: problems == 0`},
 		excerpt: `(?s)\n\n(kafka[:：].*orders\.yaml:\d+\n)`,
 	},
-	{prints: []string{`kafka 0 0 20/s writes 2\d\b`, `Fix request.timeout.ms=`, `EXPECTATIONS 1 met`}}, // the partition lasts 20 s
+	{prints: []string{`kafka 0 0 20/s writes 2\d\b`, `request.timeout.ms=10000 in the`, `EXPECTATIONS 1 met`}}, // the partition lasts 20 s
 	{prints: []string{`isolated crash`, `Lost nothing`, `: mqsim run \S+ --case [^:]+$`}, excerpt: `(?s)(.*)`},
 	{prints: []string{`^REGRESSION`, `problems == 0 was \d+`, `producer.acks all -> 1`,
 		`scenario orders\.isolated lost messages 0 \d+`, `if a broker crashes, messages are lost`}},

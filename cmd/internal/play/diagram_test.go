@@ -145,7 +145,7 @@ func (b *tab) primaryCrash() {
 	require.Contains(t, b.texts("#changes .diff"), "→ 0")
 
 	b.await("#plan-note a[href^='https://']") // for the outage that the fix leaves
-	require.Contains(t, b.texts("#fix"), "Plan for ")
+	require.Contains(t, b.texts("#fix"), "Migrate ")
 }
 
 func (b *tab) partitionStrategies() {

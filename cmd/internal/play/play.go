@@ -164,7 +164,7 @@ func (e *Engine) Play(ctx context.Context, r *Request) (*Answer, error) {
 		options.Systems = []string{r.Only}
 	}
 	if r.Advice {
-		options.Advice = runner.SomeAdvice
+		options.Advice, options.OtherSeeds = runner.SomeAdvice, 2 // with one seed, a change can help by chance
 	}
 	if e.isSmall(r) {
 		options.Follow = followAll

@@ -12,7 +12,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	explained "github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/internal/testutil/exempt"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
@@ -27,12 +26,12 @@ var (
 	printedPeriod = regexp.MustCompile(`(?m)(?:^- |; also at )(?:from ([\d.]+)|(?:([\d.]+)–|up to )([\d.]+)) s`)
 	printedHarm   = regexp.MustCompile(`(?m)^- [^:]*: [\d,]+ (?:(?:rejected )?messages? (?:was|were)|sends? failed).*$`)
 	printedLength = regexp.MustCompile(`(?:more waits? took|more times, for) ([\d.]+) s`)
-	printedFix    = regexp.MustCompile(`(?m)^- (?:Fix|Plan): .*→.*$`)
+	printedReruns = regexp.MustCompile(`(?m)^(\| what if.*)\n.*\n\| nothing changes.*\n(.*)$`) // the titles, and the first change
 	printedLoss   = regexp.MustCompile(`(?m)^- (.*)[\d,]+ (?:rejected )?messages? (?:was|were) ` +
 		`(lost after delivery|lost|dropped|skipped|corrupted|delivered)( \(|: )`)
 	lossInHeading = regexp.MustCompile(`(?m)^\*\*[^*]+\*\*: .*\d messages? (was|were) (lost|dropped|skipped|corrupted)`)
 	triedChange   = regexp.MustCompile(`--what-if (?:'([^']+)'|(\S+))`)
-	printedTime   = regexp.MustCompile(`([\d.]+)(\+?) s`)
+	printedTime   = regexp.MustCompile(`([\d.]+) s`)
 )
 
 func parseSeconds(text string) time.Duration {
@@ -168,13 +167,11 @@ func checkFix(t *testing.T, sc *scenarios.Scenario, system string, seeds int) {
 	blocks, _, _ := strings.Cut(text, "<details")
 	checkLosses(t, blocks)
 
-	lines := printedFix.FindAllString(blocks, -1)
-	block := explained.Compose(explained.System{Chosen: file.Results[0], Runs: file.Results[0].WithOtherSeeds()})
-	fixes := block.Fixes()
-	require.Len(t, lines, len(fixes), "the fixes in\n%s", blocks)
-	if len(fixes) == 0 {
+	if len(file.Results[0].Advice) == 0 {
 		t.Skip("the result has no fix")
 	}
+	reruns := printedReruns.FindStringSubmatch(blocks)
+	require.NotNil(t, reruns, "the table of reruns in\n%s", blocks)
 
 	_, command, _ := strings.Cut(text, "Try the fix:")
 	command, _, _ = strings.Cut(command, "Reproduce:")
@@ -193,46 +190,41 @@ func checkFix(t *testing.T, sc *scenarios.Scenario, system string, seeds int) {
 		for name, side := range map[string]*traffic{"writes": &o.history.writes, "reads": &o.history.reads} {
 			stall, on, limit := side.longestStall(duration(o.Window[0]), duration(o.Window[1]))
 			waiting := slices.DeleteFunc(slices.Clone(side.waits[on]), func(w wait) bool { return w.from < stall.from || w.from > stall.to })
-			if printed := readRemaining(lines[0], name); len(waiting) >= tenMessages && !stall.unconfirmed {
-				require.LessOrEqual(t, stall.to-stall.from, printed+printed/10+2*limit, "%s with seed %d, despite\n%s", name, o.Seed, lines[0])
+			if printed := readRemaining(reruns[1], reruns[2], name); len(waiting) >= tenMessages && !stall.unconfirmed {
+				require.LessOrEqual(t, stall.to-stall.from, printed+printed/10+2*limit, "%s with seed %d, despite\n%s", name, o.Seed, reruns[0])
 			}
 		}
 	}
 }
 
-// checkLosses: the line of each loss says which messages it has, and is followed by a tested fix or by the words that none was found.
+// checkLosses: the line of each loss says which messages it has, and a table of reruns has a column for it.
 func checkLosses(t *testing.T, blocks string) {
 	losses := printedLoss.FindAllStringSubmatchIndex(blocks, -1)
 	require.False(t, len(losses) == 0 && lossInHeading.MatchString(blocks), "a loss has no line in\n%s", blocks)
 
 	for _, at := range losses {
 		before, outcome := blocks[at[2]:at[3]], blocks[at[4]:at[5]]
-		rest := blocks[at[1]:]
-		kind := cmp.Or(map[string]string{"dropped": "expired", "lost after delivery": "erased", "delivered": "phantom"}[outcome], outcome)
+		kind := cmp.Or(map[string]string{"dropped": "expired", "lost after delivery": "lost after", "delivered": "phantom"}[outcome], outcome)
 		if kind != "corrupted" && kind != "phantom" { // these have no time if only the final read has found them
 			require.Regexp(t, `[\d.]+ s[:,] `, before)
 		}
 
-		figure := kind
-		if kind == "expired" { // the figure lost includes them
-			figure = "(lost|expired)"
+		if reruns := printedReruns.FindStringSubmatch(blocks); reruns != nil {
+			require.Contains(t, reruns[1], kind)
 		}
-		require.Regexp(t, `(?m)^- (Fix: none was found for [^;\n]*`+kind+`|(Fix|Plan): .*[:,] `+figure+`[a-z ]* [\d,]+ → )`, rest, "in\n%s", blocks)
 	}
 }
 
-// readRemaining returns the longest time that a fix leaves for a side; 0 if it does not name the side.
-func readRemaining(line, side string) (longest time.Duration) {
-	m := regexp.MustCompile(`[:,] (?:writes and )?` + side + `(?: and reads)? [^→]*→ (.*?)(?:, reads .*)?$`).FindStringSubmatch(line)
-	if m == nil {
-		return 0
+// readRemaining returns the longest time that a row of the table of reruns leaves for a side.
+func readRemaining(titles, row, side string) (longest time.Duration) {
+	column := slices.IndexFunc(strings.Split(titles, "|"), func(title string) bool { return strings.TrimSpace(title) == side })
+	cell := strings.Split(strings.ReplaceAll(row, `\|`, ""), "|")[column]
+	if strings.Contains(cell, "until end") || strings.Contains(cell, "+") {
+		return time.Hour
 	}
 
-	for _, figure := range printedTime.FindAllStringSubmatch(m[1], -1) {
+	for _, figure := range printedTime.FindAllStringSubmatch(cell, -1) {
 		longest = max(longest, parseSeconds(figure[1]))
-		if figure[2] != "" { // it had not ended
-			return time.Hour
-		}
 	}
 	return longest
 }

@@ -135,7 +135,7 @@ func checkProperties(t *testing.T, sc *scenarios.Scenario, seeds int) {
 		t.Run(sys.Name+"/covered", func(t *testing.T) { checkCovered(t, runs, file) })
 		t.Run(sys.Name+"/fix", func(t *testing.T) {
 			if runs[0].EventsTotal > affordableEvents {
-				t.Skip("the search for a fix takes too long")
+				t.Skip("the reruns take too long")
 			}
 			checkFix(t, sc, sys.Name, seeds)
 		})

@@ -6,17 +6,19 @@
 package migration
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/advice/spelling"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
 
 // Caveat stands once in each report that has a plan.
-const Caveat i18n.Msg = "A plan was tested on a new cluster; migrating can stop service or lose data."
+const Caveat i18n.Msg = "A migration was tested on a new cluster; its steps can cause downtime or loss."
 
 // Strimzi is the platform of a Kafka cluster that this operator runs. Any other platform is the name of a model.
 const Strimzi = "strimzi"
@@ -87,8 +89,21 @@ func Describe(platform string, m models.Cure) *result.Plan {
 	return plan
 }
 
-// IsDetail reports whether a change is a setting that the goal of a plan does not spell out.
-func IsDetail(c spelling.Change) bool { return classify(c) == "" && c.Action().IsZero() }
+// Word lists all changes of a migration on a version of its broker, with the names and values of its settings.
+func Word(version string, m models.Cure) i18n.Text {
+	var parts []i18n.Text
+	for _, change := range m.Set {
+		c := spelling.Parse(change)
+		part := cmp.Or(c.Action(), i18n.Raw(c.Assignment(version)))
+		if kind := classify(c); kind == "version" && m.UpgradesClients {
+			part = wordGoal("clients", c)
+		} else if kind != "" && kind != "version" {
+			part = wordGoal(kind, c)
+		}
+		parts = sliceutil.AppendNew(parts, part)
+	}
+	return i18n.Join(parts, ", ")
+}
 
 // goals word changes without their keys. They include the settings on which the result of a plan depends.
 var goals = map[string]i18n.Msg{

@@ -17,7 +17,7 @@ var actions = map[string]i18n.Msg{
 	"mode=acting-master":             "acting masters (enableSlaveActingMaster=true, and supportActingMaster=true on the NameServers)",
 	"mode=controller":                "controller mode (enableControllerMode=true)",
 	"mode=dledger":                   "DLedger mode (enableDLegerCommitLog=true)",
-	"requireSendOK=true":             "treating every status other than SEND_OK as a failure",
+	"requireSendOK=true":             "counting only SEND_OK as success",
 	"send=async":                     "sending asynchronously",
 	"send=sync":                      "sending synchronously",
 	"stay=false":                     "letting clients reconnect to any node",

@@ -68,7 +68,7 @@ func Describe(version string, changes []Change) i18n.Text {
 		place := c.Place()
 		switch {
 		case c.Section == models.ProducerSection && next == Change{models.ConsumerSection, c.Name, c.Value}:
-			place = "%s in the producers and consumers"
+			place = "%s in the clients"
 			i++
 		case next.Place() == place && next.Name != "" && next.Action().IsZero():
 			continue

@@ -80,42 +80,8 @@ func ListLosses(r *result.Result) []Figure {
 	return slices.DeleteFunc(slices.Clone(figures), func(f Figure) bool { return !f.IsLoss() || f.Measure(r) == 0 })
 }
 
-// ListUnfixed returns the kinds of loss of a run, and then its outage, for which some advice has no fix.
-func ListUnfixed(r *result.Result, advice []result.Advice) []Figure {
-	list := ListLosses(r)
-	if outage, ok := FindOutage(r); ok {
-		list = append(list, outage)
-	}
-	return slices.DeleteFunc(list, func(f Figure) bool { return slices.ContainsFunc(advice, f.IsFixedBy) })
-}
-
-// WasSoughtInVain reports whether a run's search has found no fix for this loss or outage. Earlier releases did not record that.
-// They began with the losses, stopped at the first fix, and sought none for erased messages.
-func (f Figure) WasSoughtInVain(r *result.Result) bool {
-	wentPastLosses := r.NoFix || (len(r.Advice) > 0 && !IsAgainstLoss(&r.Advice[0]))
-	return slices.Contains(r.Unfixed, f.Target()) || (wentPastLosses && f.Rank == RankLoss)
-}
-
-// IsAgainstLoss reports whether advice is meant for a loss. Any change of timing moves a loss, so no other is credited with one.
-func IsAgainstLoss(a *result.Advice) bool {
-	return slices.ContainsFunc(figures, func(f Figure) bool { return f.IsLoss() && f.Target() == a.For })
-}
-
-// IsFixedBy reports whether advice is for this loss, or is for another one and leaves none of this on any seed.
-// An outage is fixed by advice that shortens it.
-func (f Figure) IsFixedBy(a result.Advice) bool {
-	if f.Rank == RankDown {
-		return f.isShortenedBy(&a)
-	}
-	return a.For == f.Target() || (IsAgainstLoss(&a) && a.Without.Harms[f.Target()] > 0 && a.With.Harms[f.Target()] == 0)
-}
-
-// IsHelpedBy reports whether advice against a metric is for this harm. Any part of a disruption stands for the whole.
-func (f Figure) IsHelpedBy(metric string) bool {
-	return metric == f.Target() || (f.Harm == "" && slices.ContainsFunc(figures, func(o Figure) bool {
-		return o.Metric == metric && (o.Harm == "" || o.Harm == result.HarmFailed || o.Harm == result.HarmWeak)
-	}))
-}
+// BriefStop is the downtime of a second or two that any failover has. It needs no fix.
+const BriefStop result.Number = 3_000_000 // 3 s
 
 // fewMessages is about as many as are in flight when a server crashes.
 const fewMessages = 10

@@ -28,6 +28,6 @@ func TestAllClear(t *testing.T) {
 func TestTheLargestLossIsOfAnySeed(t *testing.T) {
 	first := withHarms(result.Harm{Kind: result.HarmLost, Count: 1})
 	second := withHarms(result.Harm{Kind: result.HarmSkipped, Count: 4}, result.Harm{Kind: result.HarmSkipped, Count: 3})
-	require.Equal(t, []Finding{{Figure: FigureOf(result.HarmSkipped), Run: second, Main: true}, {Figure: FigureOf(result.HarmLost), Run: first, Main: true}},
+	require.Equal(t, []Finding{{Figure: FigureOf(result.HarmSkipped), Run: second}, {Figure: FigureOf(result.HarmLost), Run: first}},
 		Select(first, []*result.Result{first, second}))
 }

@@ -13,8 +13,6 @@ import (
 type Finding struct {
 	Figure
 	Run *result.Result
-	// Main marks the findings that get a fix: every loss, and the first other harm.
-	Main bool
 	// Open marks an outage that had not ended, and for which no other finding stands.
 	Open bool
 }
@@ -59,9 +57,6 @@ func Select(chosen *result.Result, runs []*result.Result) (list []Finding) {
 		return 2
 	}
 	slices.SortStableFunc(list, func(a, b Finding) int { return cmp.Compare(place(a), place(b)) })
-	for i := range list {
-		list[i].Main = i == 0 || list[i-1].IsLoss()
-	}
 	return list
 }
 

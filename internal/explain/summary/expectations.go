@@ -65,7 +65,7 @@ func SplitCheck(check string) []string {
 	return strings.FieldsFunc(check, func(r rune) bool { return !strings.ContainsRune("abcdefghijklmnopqrstuvwxyz_0123456789", r) })
 }
 
-// listFailed returns the findings that the failed expectations of a run are about. Each gets a fix.
+// listFailed returns the findings that the failed expectations of a run are about.
 func listFailed(r *result.Result) (list []finding) {
 	for _, e := range r.Expectations {
 		words := SplitCheck(e.Check)
@@ -78,7 +78,7 @@ func listFailed(r *result.Result) (list []finding) {
 				continue
 			}
 			if f, ok := source.find(r); ok {
-				f.Run, f.Main = r, true
+				f.Run = r
 				list = append(list, f)
 			}
 		}

@@ -29,18 +29,15 @@ type System struct {
 // Summary is a block with the runs behind it.
 type Summary struct {
 	result.Block
-	// Targets are the harms that get a fix.
-	Targets []impact.Finding
 	// LongestWaits has the lines on the longest wait of each side, and Losses those on losses.
 	LongestWaits, Losses []result.BlockLine
-
-	findings []finding
 }
 
 // composer holds the state of one call of Compose.
 type composer struct {
 	System
 	Summary
+	findings  []finding
 	incidents []*result.Incident // those of Chosen that count
 	waits     []*wait
 	toldSeeds []uint64 // the other seeds whose wait has a line
@@ -50,11 +47,6 @@ type composer struct {
 func Compose(sys System) Summary {
 	c := &composer{System: sys}
 	c.findings = c.listFindings()
-	for _, f := range c.findings {
-		if f.Main {
-			c.Targets = append(c.Targets, f.Finding)
-		}
-	}
 
 	own := sliceutil.Filter(c.findings, func(f finding) bool { return f.Run == c.Chosen })
 	if !c.OtherSeedsOnly {
@@ -97,6 +89,15 @@ func FindSetup(r *result.Result) (setup result.Text) {
 type finding struct {
 	impact.Finding
 	incident *result.Incident
+}
+
+// ListFindings returns what the explanation of a run and its other seeds accounts for, each with a run that has its causes.
+func ListFindings(r *result.Result) (list []impact.Finding) {
+	sys := System{Chosen: r, Runs: r.WithOtherSeeds()}
+	for _, f := range sys.listFindings() {
+		list = append(list, f.Finding)
+	}
+	return list
 }
 
 // listFindings returns the notable harms, and those on which an expectation fails.

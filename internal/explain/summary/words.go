@@ -24,12 +24,6 @@ const (
 	labelWeakAcks    i18n.Msg = "weak acks"
 )
 
-// HarmLabels are the labels of harmed messages in advice.
-var HarmLabels = map[result.HarmKind]i18n.Msg{
-	result.HarmLost: "lost", impact.Expired: "expired", result.HarmSkipped: "skipped", result.HarmCorrupted: "corrupted",
-	result.HarmPhantom: "phantom", result.HarmDiscarded: "erased",
-}
-
 // harmClauses say what happened to some messages, in the singular and in the plural.
 var harmClauses = map[result.HarmKind][2]i18n.Msg{
 	result.HarmLost:      {"%s message was lost", "%s messages were lost"},

@@ -1,0 +1,130 @@
+package advice
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
+	"github.com/mqsim/mqsim/internal/checker/impact"
+	"github.com/mqsim/mqsim/internal/explain/summary"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
+)
+
+// This file finds the mitigations that are meant for the causes of a run.
+
+// cause is one reason for a figure of the report.
+type cause struct {
+	figure impact.Figure
+	size   result.Number // messages or seconds
+	// setting is the one that the reason names, and quirk its known defect.
+	setting, quirk string
+	// words are the names by which models.Cure.Needs can refer to it.
+	words []string
+}
+
+// listCauses returns the causes of a run's notable figures on all its seeds: those of the worst figure first, and then by size.
+func listCauses(r *result.Result) (list []cause) {
+	runs := r.WithOtherSeeds()
+	for _, f := range summary.ListFindings(r) {
+		if f.Harm == "" && f.Measure(f.FindWorst(runs)) < impact.BriefStop {
+			continue
+		}
+
+		own := slices.Concat(listCausesOfWaits(f.Run, f.Figure), listCausesOfHarms(f.Run, f.Figure))
+		slices.SortStableFunc(own, func(a, b cause) int { return b.size.Cmp(a.size) })
+		list = append(list, own...)
+	}
+	return list
+}
+
+func listCausesOfWaits(r *result.Result, f impact.Figure) (list []cause) {
+	for _, in := range r.Incidents {
+		if in.Side != f.Side || in.Kind != f.Kind {
+			continue
+		}
+		list = append(list, cause{figure: f}) // the figure counts even if no reason is recorded
+		for _, why := range listReasons(&in) {
+			list = append(list, newCause(f, why.To-why.From, why))
+		}
+	}
+	return list
+}
+
+func listReasons(in *result.Incident) []result.Reason {
+	reasons := slices.Clone(in.Reasons)
+	for _, p := range in.ByPartition {
+		reasons = append(reasons, p.Reasons...)
+	}
+	return reasons
+}
+
+func listCausesOfHarms(r *result.Result, f impact.Figure) (list []cause) {
+	for _, h := range r.Harms {
+		if impact.KindOf(&h) != f.Harm {
+			continue
+		}
+		list = append(list, cause{figure: f, words: wordsOfHarm(&h)})
+		for _, why := range h.Reasons {
+			c := newCause(f, result.Int(cmp.Or(why.Count, h.Count)), why)
+			c.words = append(c.words, wordsOfHarm(&h)...)
+			list = append(list, c)
+		}
+	}
+	return list
+}
+
+func newCause(f impact.Figure, size result.Number, why result.Reason) cause {
+	return cause{figure: f, size: size, setting: why.Setting, quirk: why.Quirk, words: wordsOfReason(why)}
+}
+
+func wordsOfReason(why result.Reason) []string {
+	return append(strings.Fields(why.Because), why.Rule, why.Blocker, why.Setting)
+}
+
+func wordsOfHarm(h *result.Harm) []string {
+	return append(strings.Split(h.By, ", "), h.Cause, h.Status)
+}
+
+// selectMitigations returns the candidates that address a cause of a run.
+func (c cause) selectMitigations(candidates []models.Cure, r *result.Result) []models.Cure {
+	list := sliceutil.Filter(candidates, func(m models.Cure) bool { return c.isAddressedBy(m) && ShowsCause(r, m) })
+	slices.SortStableFunc(list, func(a, b models.Cure) int { return rank(a) - rank(b) })
+	return list
+}
+
+// rank puts the mitigations that remove a cause before those that only raise a limit, add capacity or give up a guarantee.
+func rank(m models.Cure) int {
+	if m.RaisesLimit || m.LastResort {
+		return 1
+	}
+	return 0
+}
+
+// isAddressedBy reports whether a mitigation changes the setting that the cause names, leaves its defect, or is declared for it.
+func (c cause) isAddressedBy(m models.Cure) bool {
+	leavesDefect := c.quirk != "" && changes(m, "version")
+	declared := slices.Concat(m.Needs, m.Causes)
+	isDeclared := slices.Contains(m.Causes, c.figure.Metric) || slices.ContainsFunc(c.words, func(word string) bool { return slices.Contains(declared, word) })
+	return isAgainst(m, c.figure) && (changes(m, c.setting) || leavesDefect || isDeclared)
+}
+
+// isAgainst reports whether a mitigation is meant for a figure. Messages that were lost after delivery are a part of a loss.
+func isAgainst(m models.Cure, f impact.Figure) bool {
+	return len(m.Set) > 0 && slices.Contains(m.Against, cmp.Or(f.Metric, "lost"))
+}
+
+// ShowsCause reports whether a run, on any seed that is explained, has one of the causes that a mitigation needs.
+func ShowsCause(r *result.Result, m models.Cure) bool {
+	isNeeded := func(word string) bool { return slices.Contains(m.Needs, word) }
+	hasNeeded := func(why result.Reason) bool { return slices.ContainsFunc(wordsOfReason(why), isNeeded) }
+	inIncident := func(in result.Incident) bool { return slices.ContainsFunc(listReasons(&in), hasNeeded) }
+	inHarm := func(h result.Harm) bool {
+		return slices.ContainsFunc(wordsOfHarm(&h), isNeeded) || slices.ContainsFunc(h.Reasons, hasNeeded)
+	}
+
+	return len(m.Needs) == 0 || slices.ContainsFunc(append([]*result.Result{r}, r.Spread.Explained()...), func(run *result.Result) bool {
+		return slices.ContainsFunc(run.Incidents, inIncident) || slices.ContainsFunc(run.Harms, inHarm)
+	})
+}

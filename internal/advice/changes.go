@@ -1,0 +1,71 @@
+package advice
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/advice/migration"
+	"github.com/mqsim/mqsim/models"
+)
+
+// This file composes the changes of a row.
+
+// recommend returns what the system lacks of the recommended setup. A part that the scenario does not admit is left out.
+func (t *table) recommend() (setup models.Cure) {
+	for _, part := range t.Recommended {
+		if more := models.Combine(setup, part); t.Configuration(more.Set) != "" {
+			setup = more
+		}
+	}
+	return t.reduce(setup)
+}
+
+// addHelpful adds to the recommended setup the settings that have helped, since a run can have several causes.
+func (t *table) addHelpful(setup models.Cure) models.Cure {
+	for _, r := range t.helpful {
+		contradicts := slices.ContainsFunc(r.Set, func(change string) bool { return changes(setup, keyOf(change)) && !slices.Contains(setup.Set, change) })
+		if more := models.Combine(setup, r.Cure); r.Action.IsZero() && !contradicts && t.Configuration(more.Set) != "" {
+			setup = more
+		}
+	}
+	return setup
+}
+
+// complete returns a candidate as its row has it. A setting that both kinds of clients have is changed in both.
+func (t *table) complete(m models.Cure) models.Cure {
+	_, assignment, _ := strings.Cut(m.Set[0], ".")
+	both := listed(t.Candidates, "producer."+assignment, "consumer."+assignment)
+	if len(m.Set) == 1 && len(both.Set) > 1 {
+		both.Against, both.Needs = m.Against, m.Needs
+		m = both
+	}
+	return t.reduce(m)
+}
+
+// reduce drops the changes that are in force already. None is left if the scenario does not admit them.
+func (t *table) reduce(m models.Cure) models.Cure {
+	whole := t.Configuration(m.Set)
+	for i := len(m.Set) - 1; i >= 0; i-- {
+		if rest := slices.Delete(slices.Clone(m.Set), i, i+1); whole == "" || t.Configuration(rest) == whole {
+			m = m.Only(rest)
+		}
+	}
+	return m
+}
+
+// sharesMigration reports whether the main change of a candidate is a migration of a kind that the recommended setup has too,
+// which then stands for it. An upgrade is a far smaller step alone.
+func sharesMigration(m, recommended models.Cure) bool {
+	key := keyOf(m.Set[0])
+	return len(migration.Select(m.Set[:1])) > 0 && key != "version" && changes(recommended, key)
+}
+
+// changes reports whether a mitigation sets a key.
+func changes(m models.Cure, key string) bool {
+	return slices.ContainsFunc(m.Set, func(change string) bool { return keyOf(change) == key })
+}
+
+func keyOf(change string) string {
+	key, _, _ := strings.Cut(change, "=")
+	return key
+}

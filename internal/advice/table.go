@@ -1,0 +1,292 @@
+// Package advice makes the table of reruns in a report: what the same faults do after a change of the setup. Its rows are
+// the mitigations of the causes that the run shows, and then the broker's recommended setup.
+//
+// The package reads scenarios and results only. The caller does the reruns.
+//
+// It may import internal/explain and scenarios, and what stands below those in the tree of docs/architecture.md.
+package advice
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/mqsim/mqsim/internal/advice/migration"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/checker/impact"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/sim"
+)
+
+const (
+	// maxRows is how many changes a table shows. The last row is kept for the recommended setup.
+	maxRows = 3
+	// maxTries is how many mitigations of causes are rerun. It bounds the time that a table takes.
+	maxTries = 6
+)
+
+// Subject is a finished run and the means to repeat it. A set has changes as in models.Cure.
+type Subject struct {
+	// Result has the figures of its other seeds, on which each change is rerun too.
+	Result *result.Result
+	// Candidates are in order of preference. Recommended has the parts of the broker's recommended setup.
+	Candidates, Recommended []models.Cure
+	// Configuration returns a text that identifies the system after some changes; "" if the scenario does not admit them.
+	Configuration func(set []string) string
+	// Run returns the figures of the scenario with some changes, for each seed; nil if a run was invalid or interrupted.
+	Run func(set []string, seeds ...uint64) []*result.Result
+	// LosesInPause reports whether the changed system loses messages if its only fault is a pause of the primary.
+	LosesInPause func(set []string, length sim.Time) bool
+}
+
+// row is a change and its runs, one for each seed.
+type row struct {
+	models.Cure
+	runs  []*result.Result
+	worst result.WorstSeed
+}
+
+// table holds the state of one call of Tabulate.
+type table struct {
+	Subject
+	unchanged row
+	figures   []impact.Figure // what a change should improve, the worst first
+	tried     []string        // the configurations that were rerun
+	helpful   []row
+	rejected  []row // they bring a new loss, or do not help
+}
+
+// Tabulate reruns the changes for the problems of a run. It returns the effects of those that help, and apart from them the
+// other rows of the table. A full table has every candidate that helps, whatever cause it is meant for.
+func Tabulate(subject Subject, full bool) (helpful, rejected []result.Advice) {
+	t := &table{Subject: subject, tried: []string{subject.Configuration(nil)}}
+	t.unchanged = t.newRow(models.Cure{}, t.Result.WithOtherSeeds())
+	causes := listCauses(t.Result)
+	for _, c := range causes {
+		if !slices.Contains(t.figures, c.figure) {
+			t.figures = append(t.figures, c.figure)
+		}
+	}
+	if len(causes) == 0 {
+		return nil, nil
+	}
+
+	recommended := t.recommend()
+	if full {
+		t.tryAll()
+	} else {
+		t.tryCauses(causes, recommended)
+	}
+	slices.SortStableFunc(t.helpful, func(a, b row) int { return rank(a.Cure) - rank(b.Cure) })
+	t.try(t.addHelpful(recommended), t.figures, append([]row{t.unchanged}, t.helpful...))
+	if len(t.helpful)+len(t.rejected) == 0 {
+		t.showInVain(recommended)
+	}
+
+	for _, r := range t.helpful {
+		helpful = append(helpful, t.listEffects(r)...)
+	}
+	for i, r := range t.rejected {
+		if full || len(t.helpful)+i < maxRows {
+			rejected = append(rejected, t.describe(r))
+		}
+	}
+	return helpful, rejected
+}
+
+func (t *table) newRow(m models.Cure, runs []*result.Result) row {
+	return row{m, runs, impact.MeasureWorstSeed(t.Result, runs)}
+}
+
+// tryCauses adds a row for each cause that has a mitigation which helps.
+func (t *table) tryCauses(causes []cause, recommended models.Cure) {
+	for _, c := range causes {
+		if slices.ContainsFunc(t.helpful, func(r row) bool { return c.isAddressedBy(r.Cure) }) {
+			continue
+		}
+		for _, m := range c.selectMitigations(t.Candidates, t.Result) {
+			if len(t.helpful) == maxRows-1 || len(t.tried) > maxTries {
+				return
+			}
+			if !sharesMigration(m, recommended) && t.tryAgainst(m, c.figure) {
+				break
+			}
+		}
+	}
+}
+
+// tryAll adds a row for each candidate that helps.
+func (t *table) tryAll() {
+	for _, f := range t.figures {
+		for _, m := range t.Candidates {
+			if isAgainst(m, f) && ShowsCause(t.Result, m) {
+				t.tryAgainst(m, f)
+			}
+		}
+	}
+}
+
+// tryAgainst is try for a candidate. One that shares a change with an earlier row has to do better than that too.
+func (t *table) tryAgainst(m models.Cure, f impact.Figure) bool {
+	m = t.complete(m)
+	rivals := []row{t.unchanged}
+	for _, r := range t.helpful {
+		if slices.ContainsFunc(r.Set, func(change string) bool { return slices.Contains(m.Set, change) }) {
+			rivals = append(rivals, r)
+		}
+	}
+	return t.try(m, []impact.Figure{f}, rivals)
+}
+
+// try reruns a change, and adds its row if it does better in one of some figures than each of some rows.
+// It reports whether the change is among the helpful ones.
+func (t *table) try(m models.Cure, figures []impact.Figure, rivals []row) bool {
+	configuration := t.Configuration(m.Set)
+	if configuration == "" || slices.Contains(t.tried, configuration) {
+		return false
+	}
+	t.tried = append(t.tried, configuration)
+
+	// The worst of all seeds can improve only if each seed does, so one run mostly shows that the others are not needed.
+	improvesWorstSeed := func(f impact.Figure) bool {
+		seed := f.FindWorst(rivals[len(rivals)-1].runs).Seed
+		runs := t.Run(m.Set, seed)
+		return runs != nil && t.newRow(m, runs).beats(rivals, f)
+	}
+	if !slices.ContainsFunc(figures, improvesWorstSeed) {
+		return false
+	}
+	r, ok := t.rerun(m)
+	if !ok || !slices.ContainsFunc(figures, func(f impact.Figure) bool { return r.beats(rivals, f) }) {
+		return false
+	}
+
+	if t.addsLoss(r) {
+		t.rejected = append(t.rejected, r)
+		return false
+	}
+	r, ok = t.guardAgainstPause(r)
+	if ok {
+		t.helpful = append(t.helpful, r)
+	}
+	return ok
+}
+
+// beats reports whether a row has clearly less of a figure than each of some others.
+func (r row) beats(others []row, f impact.Figure) bool {
+	return !slices.ContainsFunc(others, func(other row) bool { return !f.Improves(other.worst, r.worst) })
+}
+
+// helps reports whether a row improves any figure of the run.
+func (t *table) helps(r row) bool {
+	return slices.ContainsFunc(t.figures, func(f impact.Figure) bool { return f.Improves(t.unchanged.worst, r.worst) })
+}
+
+// addsLoss reports whether a row brings a new loss. Skipping the messages that a consumer could never process is none.
+func (t *table) addsLoss(r row) bool {
+	if r.Drops {
+		r.worst.Harms = maps.Clone(r.worst.Harms)
+		delete(r.worst.Harms, "skipped")
+	}
+	return impact.AddsLoss(t.unchanged.worst, r.worst)
+}
+
+// rerun runs a change with every seed of the report.
+func (t *table) rerun(m models.Cure) (r row, ok bool) {
+	var seeds []uint64
+	for _, run := range t.unchanged.runs {
+		seeds = append(seeds, run.Seed)
+	}
+	runs := t.Run(m.Set, seeds...)
+	if runs == nil {
+		return row{}, false
+	}
+	return t.newRow(m, runs), true
+}
+
+// showInVain adds the recommended setup to a table without rows. It tells the reader that the setup is not what matters.
+func (t *table) showInVain(recommended models.Cure) {
+	if len(recommended.Set) == 0 {
+		return
+	}
+	if r, ok := t.rerun(recommended); ok && !t.helps(r) {
+		t.rejected = append(t.rejected, r)
+	}
+}
+
+// failoverTime is how long a pause outlasts its detection, so that another broker has taken over when it ends.
+const failoverTime = 2 * sim.Second
+
+// guardAgainstPause checks what a shorter failure detector costs: a pause that was harmless now causes a failover, and the
+// broker that resumes may still act as the leader. If that loses messages, the row needs its companion.
+func (t *table) guardAgainstPause(r row) (guarded row, ok bool) {
+	addsLoss := func(m models.Cure) bool {
+		return slices.ContainsFunc(m.Detections, func(detection sim.Time) bool {
+			return t.LosesInPause(m.Set, detection+failoverTime) && !t.LosesInPause(nil, detection+failoverTime)
+		})
+	}
+	if !addsLoss(r.Cure) {
+		return r, true
+	}
+	if r.Companion == nil {
+		return r, false
+	}
+
+	both := t.reduce(r.Plus(*r.Companion))
+	if len(both.Set) == 0 || addsLoss(both) {
+		return r, false
+	}
+	guarded, ok = t.rerun(both)
+	return guarded, ok && t.helps(guarded) && !t.addsLoss(guarded)
+}
+
+// describe returns a row as a result keeps it.
+func (t *table) describe(r row) result.Advice {
+	a := result.Advice{
+		Action: r.Action, TradeOff: r.TradeOff, Note: r.Note, Plan: migration.Describe(t.Result.Model, r.Cure),
+		Without: t.unchanged.worst, With: r.worst,
+	}
+	if a.Plan != nil {
+		a.Action = cmp.Or(a.Action, migration.Word(t.Result.Config.Set["version"], r.Cure))
+		a.Note = r.Only(migration.Select(r.Set)).Note // the notes of its settings are steps on a running cluster
+	}
+	if r.RaisesLimit {
+		a.TradeOff = i18n.Join([]i18n.Text{i18n.T("it only raises a limit, which a longer fault reaches too"), a.TradeOff}, "; ")
+	}
+	for _, change := range r.Set {
+		a.Set = append(a.Set, models.ChangePath(t.Result.System, change))
+	}
+	for _, run := range r.runs {
+		a.Seeds = append(a.Seeds, run.Seed)
+		a.Stuck = a.Stuck || run.Stuck != ""
+	}
+
+	// The table has no column for a lower throughput, unless it comes from failed sends.
+	before, after := t.Result.Metrics, r.runs[0].Metrics
+	if impact.IsClearlyLess(after["throughput"], before["throughput"]) && impact.IsClearlyLess(after["attempted"], before["attempted"]) {
+		a.Price = []result.Change{{Metric: "throughput", Before: before["throughput"], After: after["throughput"], Better: 1}}
+	}
+	return a
+}
+
+// listEffects returns an entry for each metric that a row improves.
+func (t *table) listEffects(r row) (list []result.Advice) {
+	common := t.describe(r)
+	for _, f := range t.figures {
+		isListed := slices.ContainsFunc(list, func(a result.Advice) bool { return a.For == f.Target() })
+		if isListed || !f.Improves(t.unchanged.worst, r.worst) {
+			continue
+		}
+
+		a := common
+		a.For = f.Target()
+		a.Before, a.After = f.Measure(t.Result), f.Measure(r.runs[0])
+		a.Worst = f.Measure(f.FindWorst(r.runs))
+		if in := impact.FindLongest(t.Result, f.Side, f.Kind); in != nil {
+			a.Open = in.Open
+		}
+		list = append(list, a)
+	}
+	return list
+}

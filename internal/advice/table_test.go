@@ -1,0 +1,192 @@
+package advice
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/sim"
+)
+
+// outcome is what a run suffered: write downtime in seconds, and messages.
+type outcome struct{ down, lost, skipped int64 }
+
+func (o outcome) result(seed uint64, settings ...string) *result.Result {
+	r := &result.Result{
+		System: "x", Seed: seed, Verdict: result.Pass, Ledger: &result.Ledger{},
+		Metrics: result.Metrics{"writes_stopped": result.Int(o.down), "writes_resumed": result.Int(1)},
+	}
+	var reasons []result.Reason
+	for _, setting := range settings {
+		reasons = append(reasons, result.Reason{Setting: setting, To: result.Int(o.down)})
+	}
+	if o.down > 0 {
+		r.Incidents = []result.Incident{{Side: result.WriteSide, Kind: result.Down, To: result.Int(o.down), Reasons: reasons}}
+	}
+	r.Harms = slices.DeleteFunc([]result.Harm{{Kind: result.HarmLost, Count: o.lost, Reasons: reasons}, {Kind: result.HarmSkipped, Count: o.skipped}},
+		func(h result.Harm) bool { return h.Count == 0 })
+	return r
+}
+
+func against(set ...string) models.Cure {
+	return models.Mitigation(models.AgainstFailure, "cost", set...)
+}
+
+// subjectOf returns a run on two seeds whose causes name some settings. Its reruns have the outcome of their changes, or else its own.
+func subjectOf(own outcome, settings string, outcomes map[string]outcome) Subject {
+	r := own.result(1, strings.Fields(settings)...)
+	other := own.result(2)
+	r.Spread = &result.SeedSpread{Runs: []result.SeedRun{{Seed: 2, Verdict: result.Pass, Metrics: other.Metrics, Incidents: other.Incidents, Harms: other.Harms}}}
+	return Subject{
+		Result: r,
+		Configuration: func(set []string) string {
+			if slices.Contains(set, "refused=1") {
+				return ""
+			}
+			return "with " + strings.Join(slices.DeleteFunc(slices.Clone(set), func(change string) bool { return change == "inForce=1" }), " ")
+		},
+		Run: func(set []string, seeds ...uint64) (runs []*result.Result) {
+			o, known := outcomes[strings.Join(set, " ")]
+			if !known {
+				o = own
+			}
+			for _, seed := range seeds {
+				runs = append(runs, o.result(seed))
+			}
+			return runs
+		},
+		LosesInPause: func([]string, sim.Time) bool { return false },
+	}
+}
+
+// rowsOf returns the changes of each row. A minus marks one that is no fix.
+func rowsOf(s Subject, full bool) (rows []string) {
+	helpful, rejected := Tabulate(s, full)
+	for _, a := range slices.Concat(helpful, rejected) {
+		row := strings.ReplaceAll(strings.Join(a.Set, " "), "x.", "")
+		if a.For == "" {
+			row = "-" + row
+		}
+		rows = append(rows, row)
+	}
+	return slices.Compact(rows)
+}
+
+func TestTheRowsOfATable(t *testing.T) {
+	for name, c := range map[string]struct {
+		own                     outcome
+		named                   string
+		candidates, recommended []models.Cure
+		outcomes                map[string]outcome
+		want, wantFull          []string
+	}{
+		"only a setting that a cause names is changed": {
+			own: outcome{down: 30}, named: "b", candidates: []models.Cure{against("a=1"), against("b=1")},
+			outcomes: map[string]outcome{"a=1": {down: 1}, "b=1": {down: 10}},
+			want:     []string{"b=1"}, wantFull: []string{"a=1", "b=1"},
+		},
+		"each cause has its row, and the last row has all changes": {
+			own: outcome{lost: 130}, named: "a b", candidates: []models.Cure{against("a=1"), against("b=1")},
+			outcomes: map[string]outcome{"a=1": {lost: 60}, "b=1": {lost: 70}, "a=1 b=1": {}},
+			want:     []string{"a=1", "b=1", "a=1 b=1"},
+		},
+		"a table has three changes at most": {
+			own: outcome{lost: 90}, named: "a b c", candidates: []models.Cure{against("a=1"), against("b=1"), against("c=1")},
+			recommended: []models.Cure{against("r=1")},
+			outcomes:    map[string]outcome{"a=1": {lost: 60}, "b=1": {lost: 60}, "c=1": {lost: 60}, "r=1 a=1 b=1": {}},
+			want:        []string{"a=1", "b=1", "r=1 a=1 b=1"}, wantFull: []string{"a=1", "b=1", "c=1"},
+		},
+		"a recommended setup that adds nothing is left out": {
+			own: outcome{down: 30}, named: "a", candidates: []models.Cure{against("a=1")}, recommended: []models.Cure{against("r=1")},
+			outcomes: map[string]outcome{"a=1": {down: 10}, "r=1 a=1": {down: 9}},
+			want:     []string{"a=1"},
+		},
+		"it has only what the system lacks and admits": {
+			own: outcome{down: 30}, named: "a", recommended: []models.Cure{against("inForce=1"), against("refused=1"), against("r=1")},
+			outcomes: map[string]outcome{"r=1": {down: 1}},
+			want:     []string{"r=1"},
+		},
+		"it is shown although it does not help, if nothing does": {
+			own: outcome{down: 30}, named: "a", candidates: []models.Cure{against("a=1")}, recommended: []models.Cure{against("r=1")},
+			want: []string{"-r=1"},
+		},
+		"a new loss is no fix": {
+			own: outcome{down: 30}, named: "a", candidates: []models.Cure{against("a=1"), against("a=2")},
+			outcomes: map[string]outcome{"a=1": {skipped: 1}, "a=2": {down: 20}},
+			want:     []string{"a=2", "-a=1"},
+		},
+		"nor is another kind of loss": {
+			own: outcome{lost: 500}, named: "a", candidates: []models.Cure{against("a=1")},
+			outcomes: map[string]outcome{"a=1": {skipped: 3}},
+			want:     []string{"-a=1"},
+		},
+		"a higher limit comes after the removal of the cause": {
+			own: outcome{lost: 9}, named: "limit", candidates: []models.Cure{against("limit=9").Outlasting(), against("a=1").For("limit")},
+			outcomes: map[string]outcome{"a=1": {}, "limit=9": {}},
+			want:     []string{"a=1"}, wantFull: []string{"a=1", "limit=9"},
+		},
+		"a timeout of both kinds of clients is one row": {
+			own: outcome{down: 30}, named: "producer.t", candidates: []models.Cure{against("producer.t=1"), against("consumer.t=1")},
+			outcomes: map[string]outcome{"producer.t=1 consumer.t=1": {down: 10}},
+			want:     []string{"producer.t=1 consumer.t=1"},
+		},
+		"a brief failover needs no table": {
+			own: outcome{down: 2}, named: "a", candidates: []models.Cure{against("a=1")}, outcomes: map[string]outcome{"a=1": {}},
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := subjectOf(c.own, c.named, c.outcomes)
+			s.Candidates, s.Recommended = c.candidates, c.recommended
+			require.Equal(t, c.want, rowsOf(s, false))
+			if c.wantFull == nil {
+				c.wantFull = c.want
+			}
+			require.Equal(t, c.wantFull, rowsOf(s, true))
+		})
+	}
+}
+
+func TestARowHasTheWorstOfAllSeeds(t *testing.T) {
+	s := subjectOf(outcome{down: 30}, "a", nil)
+	s.Candidates = []models.Cure{against("a=1")}
+	for worst, helps := range map[int64]bool{12: true, 29: false} {
+		s.Run = func(_ []string, seeds ...uint64) (runs []*result.Result) {
+			for _, seed := range seeds {
+				runs = append(runs, outcome{down: map[uint64]int64{1: 5, 2: worst}[seed]}.result(seed))
+			}
+			return runs
+		}
+
+		helpful, _ := Tabulate(s, false)
+		require.Equal(t, helps, len(helpful) > 0)
+		for _, a := range helpful {
+			require.Equal(t, []result.Number{result.Int(30), result.Int(5), result.Int(worst)}, []result.Number{a.Before, a.After, a.Worst})
+			require.Equal(t, result.Int(worst), a.With.Writes.Stopped.Length)
+			require.Equal(t, []uint64{1, 2}, a.Seeds)
+		}
+	}
+}
+
+func TestAShorterDetectorMustNotMakeAPauseLoseMessages(t *testing.T) {
+	detector := against("a=1").Detecting(sim.Second)
+	for name, c := range map[string]struct {
+		candidate models.Cure
+		losing    []string // the changes with which a pause loses messages
+		want      []string
+	}{
+		"the pause is harmless":        {detector, nil, []string{"a=1"}},
+		"it loses messages anyway":     {detector, []string{"", "a=1"}, []string{"a=1"}},
+		"it has no companion":          {detector, []string{"a=1"}, nil},
+		"its companion prevents that":  {detector.Accompanied(against("b=1")), []string{"a=1"}, []string{"a=1 b=1"}},
+		"its companion does not do so": {detector.Accompanied(against("b=1")), []string{"a=1", "a=1 b=1"}, nil},
+	} {
+		s := subjectOf(outcome{down: 30}, "a", map[string]outcome{"a=1": {down: 5}, "a=1 b=1": {down: 6}})
+		s.Candidates = []models.Cure{c.candidate}
+		s.LosesInPause = func(set []string, _ sim.Time) bool { return slices.Contains(c.losing, strings.Join(set, " ")) }
+		require.Equal(t, c.want, rowsOf(s, false), name)
+	}
+}

@@ -1,0 +1,62 @@
+package impact
+
+import (
+	"slices"
+
+	"github.com/mqsim/mqsim/result"
+)
+
+// This file compares the figures of a system without and with a change.
+
+// Key is the name of a count in result.WorstSeed.Harms. Two kinds share their metric with another, and have their own name there.
+func (f Figure) Key() string {
+	if f.Harm == Expired || f.Harm == result.HarmWaiting {
+		return string(f.Harm)
+	}
+	return f.Target()
+}
+
+// MeasureWorstSeed returns, for each figure of the table, the highest value that any of some runs has.
+func MeasureWorstSeed(chosen *result.Result, runs []*result.Result) result.WorstSeed {
+	worst := result.WorstSeed{Writes: MeasureWorst(chosen, runs, result.WriteSide), Reads: MeasureWorst(chosen, runs, result.ReadSide), Harms: result.Metrics{}}
+	for _, f := range figures {
+		if n := f.Measure(f.FindWorst(runs)); f.Harm != "" && n > 0 {
+			worst.Harms[f.Key()] = n
+		}
+	}
+	return worst
+}
+
+// IsClearlyLess reports whether a figure has fallen by over a fifth. Any change of timing can move it by a tenth.
+func IsClearlyLess(after, before result.Number) bool { return after < before-before/5 }
+
+// Improves reports whether a change leaves clearly less of a figure. Slow service has not improved if downtime takes its place.
+func (f Figure) Improves(without, with result.WorstSeed) bool {
+	if f.Harm != "" {
+		return IsClearlyLess(with.Harms[f.Key()], without.Harms[f.Key()])
+	}
+
+	before, after := without.Writes, with.Writes
+	if f.Side == result.ReadSide {
+		before, after = without.Reads, with.Reads
+	}
+	if f.Kind == result.Down {
+		return isShorter(after.Stopped, before.Stopped) || isShorter(after.Down, before.Down)
+	}
+	return isShorter(after.Longest(), before.Longest())
+}
+
+// isShorter reports whether a period has ended, and is clearly shorter than another: by a fifth, and by a second.
+func isShorter(after, before result.Extent) bool {
+	return !after.Open && IsClearlyLess(after.Length, before.Length) && after.Length+result.Int(1) <= before.Length
+}
+
+// AddsLoss reports whether a change brings a kind of loss that no seed had, or doubles one. Messages that are lost only
+// after delivery are no new loss in the place of messages that never arrived.
+func AddsLoss(without, with result.WorstSeed) bool {
+	missedMessages := slices.ContainsFunc(figures, func(f Figure) bool { return f.Rank == RankLoss && without.Harms[f.Key()] > 0 })
+	return slices.ContainsFunc(figures, func(f Figure) bool {
+		counts := f.Rank == RankLoss || (f.IsLoss() && !missedMessages)
+		return counts && with.Harms[f.Key()] > 2*without.Harms[f.Key()]
+	})
+}

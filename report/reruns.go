@@ -1,0 +1,304 @@
+package report
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/advice/spelling"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/layout"
+	"github.com/mqsim/mqsim/internal/base/shell"
+	"github.com/mqsim/mqsim/internal/checker/impact"
+	"github.com/mqsim/mqsim/internal/explain/summary"
+	"github.com/mqsim/mqsim/result"
+)
+
+// This file has the table of reruns, which says what the same faults do after a change.
+
+// rerunTable is that table in the report's language. Its fields are exported for the HTML template.
+type rerunTable struct {
+	Titles []string
+	Rows   []rerunRow
+}
+
+// rerunRow has a change and its figures, and below them its cost and its note.
+type rerunRow struct {
+	Cells, Below []string
+}
+
+// listReruns returns one entry for each change that was rerun, those that help first. Earlier releases kept some with other seeds.
+func listReruns(r *result.Result) (list []result.Advice) {
+	for _, run := range append([]*result.Result{r}, r.Spread.Explained()...) {
+		for _, a := range slices.Concat(run.Advice, run.Rejected) {
+			if !slices.ContainsFunc(list, func(other result.Advice) bool { return slices.Equal(other.Set, a.Set) }) {
+				list = append(list, a)
+			}
+		}
+	}
+	return list
+}
+
+// composeReruns returns the table of a run; nil if it has none.
+func (t *table) composeReruns(r *result.Result) *rerunTable {
+	list := listReruns(r)
+	if len(list) == 0 {
+		return nil
+	}
+
+	columns := chooseHarmColumns(r, list)
+	reruns := &rerunTable{Titles: []string{t.titleReruns(list[0])}}
+	for _, c := range columns {
+		reruns.Titles = append(reruns.Titles, t.say(c.title))
+	}
+	reruns.Titles = append(reruns.Titles, t.say(labelWrites), t.say(labelReads))
+
+	add := func(change string, worst result.WorstSeed, below []string) {
+		cells := []string{change}
+		for _, c := range columns {
+			cells = append(cells, i18n.Number(worst.Harms[c.Key()].Whole()))
+		}
+		reruns.Rows = append(reruns.Rows, rerunRow{append(cells, t.wordService(worst.Writes), t.wordService(worst.Reads)), below})
+	}
+	if hasWorstSeeds(list[0]) {
+		add(t.say("nothing changes"), list[0].Without, nil)
+	}
+	for _, a := range list {
+		if hasWorstSeeds(a) {
+			add(t.wordChange(r, a), a.With, t.wordConditions(a))
+			continue
+		}
+		gain := t.say(colon, a.For, valueText(a.For, a.Before)+t.st.arrow+valueText(a.For, max(a.After, a.Worst)))
+		cells := append([]string{t.say(brackets, t.wordChange(r, a), gain)}, slices.Repeat([]string{"-"}, len(reruns.Titles)-1)...)
+		reruns.Rows = append(reruns.Rows, rerunRow{cells, t.wordConditions(a)})
+	}
+	return reruns
+}
+
+// hasWorstSeeds reports whether an entry has all figures of its runs. One of an early release has only those of its own metric.
+func hasWorstSeeds(a result.Advice) bool {
+	return len(a.Without.Harms) > 0 || a.Without.Writes.Longest().Length+a.Without.Reads.Longest().Length > 0
+}
+
+func (l language) titleReruns(a result.Advice) string {
+	seeds := slices.DeleteFunc(slices.Clone(a.Seeds), func(seed uint64) bool { return slices.Contains(a.LightSeeds, seed) })
+	switch len(seeds) {
+	case 0: // an early release did not record them
+		return l.say(labelWhatIf)
+	case 1:
+		return l.say(brackets, labelWhatIf, l.say(labelSeed, seeds[0]))
+	}
+	return l.say(brackets, labelWhatIf, l.say("worst of %d seeds", len(seeds)))
+}
+
+// chooseHarmColumns returns the counts that the table shows: each loss that a row has, the failed sends, and any other
+// count that is notable and differs between the rows.
+func chooseHarmColumns(r *result.Result, list []result.Advice) (columns []harmColumn) {
+	for _, c := range harmColumns {
+		counts := []result.Number{list[0].Without.Harms[c.Key()]}
+		for _, a := range list {
+			counts = append(counts, a.With.Harms[c.Key()])
+		}
+		least, most := slices.Min(counts), slices.Max(counts)
+		differs := most >= impact.Threshold(r, c.Metric) && impact.IsClearlyLess(least, most)
+		if (c.IsLoss() && most > 0) || (!c.IsLoss() && differs) || c.Harm == result.HarmFailed {
+			columns = append(columns, c)
+		}
+	}
+
+	if !columns[0].IsLoss() { // the table says that nothing is lost
+		columns = slices.Insert(columns, 0, harmColumns[0])
+	}
+	return columns
+}
+
+// wordService has the total downtime, and below it each milder kind that lasted longer, as the report's first table has them.
+func (t *table) wordService(s result.Service) string {
+	lines := []string{wordExtent(s.Stopped)}
+	if s.Stopped.Open {
+		lines[0] = unbroken(t.say("until end"))
+	}
+	longest := s.Stopped.Length
+	for _, k := range incidentKinds {
+		if e := k.of(s); impact.Exceeds(e.Length, longest) {
+			lines, longest = append(lines, unbroken(t.say(k.inCell, wordExtent(e)))), e.Length
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
+func wordExtent(e result.Extent) string {
+	if e.Open {
+		return summary.FormatSeconds(e.Length) + "+" + glue + "s"
+	}
+	return summary.FormatSeconds(e.Length) + glue + "s"
+}
+
+// wordChange words a change as an operator makes it. Earlier releases recorded only the goal of a migration.
+func (l language) wordChange(r *result.Result, a result.Advice) string {
+	switch {
+	case !a.Action.IsZero():
+		return l.in(a.Action)
+	case a.Plan != nil:
+		return l.in(a.Plan.Goal)
+	}
+
+	var changes []spelling.Change
+	for _, set := range a.Set {
+		changes = append(changes, spelling.Parse(strings.TrimPrefix(strings.TrimPrefix(set, r.System+"."), "*.")))
+	}
+	return l.in(spelling.Describe(r.Config.Set["version"], changes))
+}
+
+// wordConditions returns what stands below a row: why it is no fix, or else its cost. The default report has only the first
+// trade-off, which is that of the main change. -v adds the details.
+func (t *table) wordConditions(a result.Advice) (lines []string) {
+	switch {
+	case a.For == "" && impact.AddsLoss(a.Without, a.With):
+		return []string{t.say("Not recommended: it brings a new loss.")}
+	case a.For == "":
+		return []string{t.say("These recommended settings do not help here.")}
+	}
+
+	var costs []string
+	if a.Plan != nil {
+		costs = append(costs, t.say("a migration"))
+	}
+	if a.Stuck {
+		costs = append(costs, t.say("the cluster does not fully recover"))
+	}
+	for _, c := range a.Price {
+		if c.Metric == "throughput" {
+			costs = append(costs, t.say(labelThroughput)+" "+valueText(c.Metric, c.Before)+t.st.arrow+valueText(c.Metric, c.After))
+		}
+	}
+	tradeOff := t.in(a.TradeOff)
+	if end := strings.IndexAny(tradeOff, ";；"); end >= 0 && !t.o.detailed() {
+		tradeOff = tradeOff[:end]
+	}
+	if !a.Note.IsZero() && a.Plan == nil && !t.o.Verbose { // a migration has the report's caveat
+		tradeOff = t.join(brackets, tradeOff, t.say("-v has a note"))
+	}
+	if cost := t.join(semicolon, append(costs, tradeOff)...); cost != "" {
+		lines = append(lines, t.say("%s: %s.", labelCost, cost))
+	}
+
+	if t.o.Verbose {
+		lines = append(lines, t.wordDetails(a)...)
+	}
+	return lines
+}
+
+// wordDetails has the note of a change, the vendor's pages on a migration, and the flags that run it.
+func (t *table) wordDetails(a result.Advice) (lines []string) {
+	if !a.Note.IsZero() {
+		lines = append(lines, t.say(colon, labelNote, a.Note))
+	}
+	if a.Plan != nil && len(a.Plan.Links) > 0 {
+		lines = append(lines, t.say(colon, labelDocs, strings.Join(a.Plan.Links, " ")))
+	}
+
+	var flags []string
+	for _, set := range a.Set {
+		flags = append(flags, t.whole("--set "+shell.Word(set), 6))
+	}
+	return append(lines, strings.Join(flags, " "))
+}
+
+// grid lays out the changes and their figures, with a function that prepares each text for the format.
+func (reruns *rerunTable) grid(quote func(string) string) *layout.Table {
+	g := &layout.Table{}
+	for i, title := range reruns.Titles {
+		g.Columns = append(g.Columns, column{Title: quote(title), Right: i > 0})
+	}
+	for _, row := range reruns.Rows {
+		var texts []string
+		for _, text := range row.Cells {
+			texts = append(texts, quote(text))
+		}
+		g.Rows = append(g.Rows, layout.Row(texts...))
+	}
+	return g
+}
+
+func (t *table) printReruns(reruns *rerunTable) {
+	if reruns == nil {
+		return
+	}
+	const indent = "  "
+	g := reruns.grid(keepUnits)
+	g.Paint = func(s string) string { return t.st.paint(faint, s) }
+	width := min(t.width, rerunsWidth) - len(indent)
+	wrapChanges(g, width)
+	head, rows := g.Lines(width)
+
+	t.line()
+	for _, line := range head {
+		t.line(indent, line)
+	}
+	for i, lines := range rows {
+		for _, line := range lines {
+			t.line(indent, line)
+		}
+		for _, text := range reruns.Rows[i].Below {
+			t.paragraph(cell{text: indent + indent}, cell{keepUnits(text), faint}, 3*len(indent))
+		}
+	}
+}
+
+// wrapChanges breaks the first column between words. The grid would also break the name of a setting at its dots.
+func wrapChanges(g *layout.Table, width int) {
+	figures := layout.Table{Columns: g.Columns[1:]}
+	for _, row := range g.Rows {
+		figures.Rows = append(figures.Rows, row[1:])
+	}
+	const gap, narrowest = 2, 20
+	for _, row := range g.Rows {
+		row[0].Text = strings.Join(layout.Wrap(row[0].Text, max(width-figures.Width()-gap, narrowest)), "\n")
+	}
+}
+
+// rerunsWidth keeps the figures near their change on a wide terminal.
+const rerunsWidth = 100
+
+// markdownReruns has a further column for what stands below a row on a terminal.
+func (t *table) markdownReruns(reruns *rerunTable) {
+	if reruns == nil {
+		return
+	}
+	g := reruns.grid(layout.Escape)
+	g.Columns = append(g.Columns, column{})
+	for i, row := range reruns.Rows {
+		g.Rows[i] = append(g.Rows[i], layout.Cell{Text: layout.Escape(strings.Join(row.Below, "\n"))})
+	}
+	t.line()
+	_ = g.Markdown(t) // the page remembers its first error
+}
+
+// showsMigration reports whether a table of the report has a migration that helps.
+func (t *table) showsMigration() bool {
+	return slices.ContainsFunc(t.s.systems, func(y *system) bool {
+		return len(y.everySeed) > 0 && slices.ContainsFunc(listReruns(shownRun(y)), func(a result.Advice) bool { return a.Plan != nil && a.For != "" })
+	})
+}
+
+// whatIf is the command that shows the first fix, or "" if there is none.
+func (t *table) whatIf() string {
+	for _, y := range t.s.systems {
+		if r := shownRun(y); r != nil && len(r.Advice) > 0 {
+			return t.commandWith(y.name, r.Seed, r.Advice[0].Set)
+		}
+	}
+	return ""
+}
+
+// Explained returns the run of each system that a report explains. It shows the reruns of no other, so Explained suits runner.Options.AdviseOn.
+func Explained(f *result.File) (runs []*result.Result) {
+	for _, s := range sections(f) {
+		for _, y := range s.systems {
+			if len(y.everySeed) > 0 {
+				runs = append(runs, shownRun(y))
+			}
+		}
+	}
+	return runs
+}

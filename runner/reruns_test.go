@@ -1,0 +1,96 @@
+package runner
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/checker/impact"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/scenarios"
+	"github.com/mqsim/mqsim/scenarios/random"
+)
+
+// requireRowsAreReruns runs the change of each row by --set, and requires the row's figures and the scenario's faults. It returns the number of rows.
+func requireRowsAreReruns(t *testing.T, opt Options, r *result.Result) (rows int) {
+	t.Helper()
+	sc := opt.Scenarios[0]
+	opt.Advice, opt.Systems = NoAdvice, []string{r.System}
+	sameSet := func(a, b result.Advice) bool { return slices.Equal(a.Set, b.Set) }
+	for _, a := range slices.CompactFunc(slices.Concat(r.Advice, r.Rejected), sameSet) {
+		changed := *sc
+		require.NoError(t, changed.SetAll(a.Set))
+		require.Equal(t, sc.FaultsOf(r.System), changed.FaultsOf(r.System), a.Set)
+		require.Equal(t, sc.Duration, changed.Duration, a.Set)
+
+		opt.Scenarios = []*scenarios.Scenario{&changed}
+		runs := run(t, opt).Results[0].WithOtherSeeds()
+		runs = slices.DeleteFunc(runs, func(run *result.Result) bool { return !slices.Contains(a.Seeds, run.Seed) })
+		require.Len(t, runs, len(r.WithOtherSeeds()), a.Set)
+		require.Equal(t, impact.MeasureWorstSeed(r, r.WithOtherSeeds()), a.Without, a.Set)
+		require.Equal(t, impact.MeasureWorstSeed(r, runs), a.With, a.Set)
+		require.False(t, a.For != "" && impact.AddsLoss(a.Without, a.With), "%v brings a new loss", a.Set)
+		rows++
+	}
+	require.LessOrEqual(t, rows, 3)
+	return rows
+}
+
+func TestEachRowHasTheFiguresOfItsChange(t *testing.T) {
+	testflag.Long(t)
+	for _, model := range random.Models {
+		t.Run(model, func(t *testing.T) {
+			t.Parallel()
+			rows := 0
+			for seed := range uint64(testflag.Size(4, 40)) {
+				plan, err := random.Draw(random.Drawing{Model: model, Wide: true}, seed+1)
+				require.NoError(t, err)
+				sc, err := plan.Scenario()
+				require.NoError(t, err)
+
+				opt := Options{Scenarios: []*scenarios.Scenario{sc}, Random: true, OtherSeeds: 2, Advice: SomeAdvice}
+				t.Run(plan.Name(), func(t *testing.T) { rows += requireRowsAreReruns(t, opt, run(t, opt).Results[0]) })
+			}
+			require.Positive(t, rows)
+		})
+	}
+}
+
+func TestNoServerIsAddedThatAFaultWouldSpare(t *testing.T) {
+	const rabbit, rocket = `x: {model: rabbitmq, version: "4.2", nodes: 1}`, `x: {model: rocketmq, version: "5.3"}`
+	for _, c := range []struct {
+		system, fault, change string
+		isAdmitted            bool
+	}{
+		{rabbit, "action: kill, selector: primary", "nodes=3", true},
+		{rabbit, "action: kill, selector: n1", "nodes=3", false},
+		{rabbit, "action: kill, selector: n1", "queue.x-queue-type=quorum", true},
+		{rabbit, "action: partition, between: [consumers, n1]", "nodes=3", false},
+		{rabbit, "action: partition, between: [consumers, primary]", "nodes=3", false},
+		{rocket, "action: kill, selector: broker-a-0", "slaves=2", false},
+		{rocket, "action: kill, selector: broker-a-0", "brokerGroups=2", false},
+		{rocket, "action: kill, selector: broker-a-0", "mode=controller", true}, // a broker's crash does not concern controllers
+		{rocket + ", y: {like: x}", "action: kill, selector: broker-a-0, systems: [y]", "slaves=2", true},
+	} {
+		text := fmt.Sprintf("{name: s, duration: 9s, workload: {producerRate: 1}, systems: {%s}, faults: [{at: 1s, duration: 1s, %s}]}", c.system, c.fault)
+		sc, problems := scenarios.Load("s.yaml", []byte(text))
+		require.Empty(t, problems)
+		require.Equal(t, c.isAdmitted, job{sc: sc, sys: sc.System("x")}.with([]string{c.change}) != nil, "%+v", c)
+	}
+}
+
+func TestTheResultsAreKnownBeforeTheReruns(t *testing.T) {
+	early := 0
+	f := run(t, Options{
+		Scenarios: []*scenarios.Scenario{load(t, "failover")}, Systems: []string{"kafka"}, Advice: SomeAdvice,
+		BeforeAdvice: func(f *result.File) {
+			early = len(f.Results)
+			require.Empty(t, f.Results[0].Advice)
+		},
+	})
+	require.Equal(t, 1, early)
+	require.Equal(t, []string{"kafka.broker.zookeeper.session.timeout.ms=6000"}, f.Results[0].Advice[0].Set)
+}
