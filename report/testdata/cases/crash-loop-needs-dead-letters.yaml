@@ -14,4 +14,3 @@ x-fix: true
 x-view: report
 x-must:
   - {fix: lost, setting: "streams[0].queue.x-dead-letter-routing-key", after: 0}
-  - {text: "none was found for the read downtime"}

@@ -1,4 +1,4 @@
-# Four of six consumers crash. Twelve are not the cure.
+# Four of six consumers crash. Twelve would help only because the fault spares the new ones.
 name: crashed-consumers
 duration: 120s
 streams:
@@ -14,4 +14,5 @@ x-view: report
 x-golden: true
 x-must:
   - {side: read, kind: lagging, rule: backlog.group-capacity, names: [2, 10], fault: fault-1}
-  - {text: "restarting a crashed consumer within 5 s"}
+x-must-not:
+  - {fix: read_lagging}

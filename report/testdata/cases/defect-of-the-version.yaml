@@ -1,4 +1,4 @@
-# The cause is a defect, so the Plan is the upgrade. It stops before 5.2, from which DLedger loses messages in a crash.
+# The cause is a defect, so the fix is the upgrade. It stops before 5.2, from which DLedger loses messages in a crash.
 name: defect-of-the-version
 seed: 3
 duration: 90s

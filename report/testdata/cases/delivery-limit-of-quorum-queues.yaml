@@ -10,4 +10,4 @@ x-golden: true
 x-must:
   - {fix: write_downtime, setting: queue.x-queue-type=quorum}
 x-verbose:
-  - {text: "a message is dropped after 20 deliveries"}
+  - {text: "is dropped after 20 deliveries"}

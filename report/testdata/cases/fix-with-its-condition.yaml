@@ -15,4 +15,4 @@ x-fix: true
 x-other-seeds: 9
 x-view: report
 x-must:
-  - {text: "allAckInSyncStateSet=true on the brokers + treating every status other than SEND_OK as a failure: skipped or unread"}
+  - {fix: skipped, setting: [broker.allAckInSyncStateSet=true, producer.requireSendOK=true]}

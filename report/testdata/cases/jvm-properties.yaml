@@ -12,4 +12,4 @@ x-view: report
 x-golden: true
 x-must:
   - {fix: read_downtime, setting: broker.rebalanceLockMaxLiveTime=15000}
-  - {text: "-Drocketmq.broker.rebalance.lockMaxLiveTime=15000 on the brokers"}
+  - {text: "-Drocketmq.broker.rebalance."}

@@ -1,4 +1,4 @@
-# To a consumer, kill is the same as client-crash, so it has the same fix.
+# To a consumer, kill is the same as client-crash, so it has the same cause.
 name: killed-consumers
 duration: 120s
 streams:
@@ -13,4 +13,5 @@ x-fix: true
 x-view: report
 x-must:
   - {side: read, kind: lagging, rule: backlog.group-capacity, names: [2, 10], fault: fault-1}
-  - {text: "restarting a crashed consumer within 5 s"}
+x-must-not:
+  - {fix: read_lagging}

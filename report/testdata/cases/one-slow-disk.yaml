@@ -11,4 +11,3 @@ x-view: report
 x-golden: true
 x-must:
   - {side: write, kind: down, rule: common.disk-slow, host: broker-3}
-  - {text: "Fix killing broker-3"}

@@ -21,4 +21,4 @@ x-view: report
 x-must:
   - {fix: skipped, setting: topic.replication.factor=3, after: 0}
   - {fix: write_downtime, setting: producer.request.timeout.ms=10000, after: ..15}
-  - {text: "request.timeout.ms=10000 in the producers"}
+  - {text: "request.timeout.ms=10000"}

@@ -11,4 +11,6 @@ x-view: report
 x-golden: true
 x-must:
   - {side: write, kind: down, rule: [kafka.no-transaction-coordinator, kafka.below-min-isr]}
+  - {text: "-v has a note"}
+x-verbose:
   - {text: "set min.insync.replicas of that topic"}
