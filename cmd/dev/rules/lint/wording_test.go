@@ -4,7 +4,9 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -13,6 +15,67 @@ import (
 
 	"github.com/mqsim/mqsim/internal/testutil/repo"
 )
+
+// retired has the words that sentences for users no longer have, and what they say instead. Words that also have an
+// ordinary sense, such as "stop", "stuck" or "plan", cannot be judged by a pattern.
+var retired = []struct {
+	pattern *regexp.Regexp
+	instead string
+}{
+	{regexp.MustCompile(`(?i)\bobjections?\b|\ball.clear\b|异常项`), "problem (问题)"},
+	{regexp.MustCompile(`(?i)\banomal(y|ies)\b`), "the outcome itself, such as lost or duplicated"},
+	{regexp.MustCompile(`(?i)\bdisruptions?\b|\b(writes|reads|deliveries) (partly )?stopped\b|服务异常`), "downtime, total or partial (中断)"},
+	{regexp.MustCompile(`(?i)\berased (after consumption|messages?)\b|被抹除`), "lost after delivery (投递后丢失)"},
+	{regexp.MustCompile(`(?i)\b(writes|reads|all) stuck\b|未自愈`), "until repair (直到故障修复), or did not recover (未恢复)"},
+	{regexp.MustCompile(`(?i)\b(mitigations?|remed(y|ies)|cures?)\b`), "fix (改进建议)"},
+	{regexp.MustCompile(`(?i)\b(top|sustainable) rates?\b`), "sustainable throughput (可持续吞吐量)"},
+	{regexp.MustCompile(`(?i)\blibrary scenarios?\b|场景库`), "built-in scenario (内置场景)"},
+}
+
+// The catalogues have every sentence of the program in both languages, and the built-in scenarios have the lessons.
+func TestOneWordForOneThing(t *testing.T) {
+	for _, pattern := range []string{"internal/base/i18n/zh/*.po", "scenarios/*.yaml", "scenarios/*/*.yaml"} {
+		names, err := filepath.Glob(repo.Path(pattern))
+		require.NoError(t, err)
+		require.NotEmpty(t, names, pattern)
+
+		for _, name := range names {
+			text, err := os.ReadFile(name)
+			require.NoError(t, err)
+			for i, line := range strings.Split(string(text), "\n") {
+				if word, instead := findRetired(line); word != "" {
+					t.Errorf("%s:%d: says %q; write %s", name, i+1, word, instead)
+				}
+			}
+		}
+	}
+}
+
+func TestFindRetired(t *testing.T) {
+	for line, want := range map[string]string{
+		`msgid "not all clear"`:             "all clear",
+		`msgid "erased after\nconsumption"`: "erased after consumption",
+		`msgid "Top rate"`:                  "Top rate",
+		`msgstr "写未自愈"`:                     "未自愈",
+		`msgid "a secure client library"`:   "",
+		`msgid "see writes_stopped"`:        "",
+		`msgid "the disk of n1 was erased"`: "",
+	} {
+		word, _ := findRetired(line)
+		require.Equal(t, want, word, line)
+	}
+}
+
+// findRetired returns a retired word of a line, and what to write instead; "" if it has none.
+func findRetired(line string) (word, instead string) {
+	line = strings.ReplaceAll(line, `\n`, " ")
+	for _, r := range retired {
+		if word := r.pattern.FindString(line); word != "" {
+			return word, r.instead
+		}
+	}
+	return "", ""
+}
 
 // deciding are the folders whose code explains or judges a run.
 var deciding = []string{"cmd/internal/audit", "internal/advice", "internal/auditrecord", "internal/checker", "internal/explain", "models", "runner"}
