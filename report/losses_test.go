@@ -20,7 +20,7 @@ func TestALossLineSaysWhichMessages(t *testing.T) {
 	corrupted.Clients = []string{"consumer-0"}
 
 	for want, harms := range map[string][]result.Harm{
-		"1–9 s 20 messages were lost (at 1.0–2.0 s and 5–9 s, no longer stored)":       {lost(5, 9, gone), lost(1, 2, gone)},
+		"1–9 s 20 messages were lost (during 1.0–2.0 s and 5–9 s, no longer stored)":   {lost(5, 9, gone), lost(1, 2, gone)},
 		"up to 2 s 10 messages were lost (written then, no longer stored)":             {lost(-4, 2, gone)},
 		"3.0 s 10 messages were lost (written then, still on a disk but not readable)": {lost(3, 3, result.Storage{Stranded: 10})},
 		"3.0 s 10 messages were lost (written then)":                                   {lost(3, 3, result.Storage{})},

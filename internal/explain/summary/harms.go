@@ -167,7 +167,7 @@ func (s *share) word(r *result.Result, kind result.HarmKind) (line result.BlockL
 		for _, p := range s.periods {
 			list = append(list, wordPeriod(p))
 		}
-		times = i18n.Textf("at %s", i18n.List(list))
+		times = i18n.Textf("during %s", i18n.List(list))
 	} else if n == 1 && (slices.Contains(impact.Undelivered, kind) || kind == result.HarmDiscarded) {
 		times = i18n.T("written then")
 	}
