@@ -25,7 +25,7 @@ type Cure struct {
 	// rule or a setting that a reason names.
 	Needs []string
 	// Causes are further ones for which a report reruns it, beside its Needs and those that name a setting which it changes.
-	// They are named as in Needs, or by a metric for every cause of that metric.
+	// They are named as in Needs, or by the metric of a figure if it is for any cause of that.
 	Causes []string
 	// Together says that an audit advises all changes even if its runs need only the first; the note says why.
 	Together bool

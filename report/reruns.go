@@ -149,14 +149,14 @@ func (l language) wordChange(r *result.Result, a result.Advice) string {
 	return l.in(spelling.Describe(r.Config.Set["version"], changes))
 }
 
-// wordConditions returns what stands below a row: why it is no fix, or else its cost. The default report has only the first
-// trade-off, which is that of the main change. -v adds the details.
+// wordConditions returns what stands below a row: why it is no fix, or else its cost. Of a migration, the default report has
+// only the first trade-off, which is that of the main change. -v adds the details.
 func (t *table) wordConditions(a result.Advice) (lines []string) {
 	switch {
 	case a.For == "" && impact.AddsLoss(a.Without, a.With):
 		return []string{t.say("Not recommended: it brings a new loss.")}
 	case a.For == "":
-		return []string{t.say("These recommended settings do not help here.")}
+		return []string{t.join(sentences, t.say("These recommended settings do not help here."), t.in(a.Note))}
 	}
 
 	var costs []string
@@ -172,7 +172,7 @@ func (t *table) wordConditions(a result.Advice) (lines []string) {
 		}
 	}
 	tradeOff := t.in(a.TradeOff)
-	if end := strings.IndexAny(tradeOff, ";；"); end >= 0 && !t.o.detailed() {
+	if end := strings.IndexAny(tradeOff, ";；"); end >= 0 && a.Plan != nil && !t.o.detailed() {
 		tradeOff = tradeOff[:end]
 	}
 	if !a.Note.IsZero() && a.Plan == nil && !t.o.Verbose { // a migration has the report's caveat
@@ -228,7 +228,19 @@ func (t *table) printReruns(reruns *rerunTable) {
 	g := reruns.grid(keepUnits)
 	g.Paint = func(s string) string { return t.st.paint(faint, s) }
 	width := min(t.width, rerunsWidth) - len(indent)
-	wrapChanges(g, width)
+
+	// The changes are broken between words here, since the grid would also break the name of a setting at its dots.
+	// If the figures leave too little room, a change stands above them.
+	room := width - measureFigures(g)
+	above := make([]string, len(g.Rows))
+	for i, row := range g.Rows {
+		lines := layout.Wrap(row[0].Text, max(room, 1))
+		row[0].Text = strings.Join(lines, "\n")
+		isWide := slices.ContainsFunc(lines, func(line string) bool { return layout.Columns(line) > room })
+		if isWide || (room < narrowestChange && len(lines) > 2) {
+			above[i], row[0].Text = keepUnits(reruns.Rows[i].Cells[0]), ""
+		}
+	}
 	head, rows := g.Lines(width)
 
 	t.line()
@@ -236,6 +248,7 @@ func (t *table) printReruns(reruns *rerunTable) {
 		t.line(indent, line)
 	}
 	for i, lines := range rows {
+		t.paragraph(cell{text: indent}, cell{text: above[i]}, len(indent))
 		for _, line := range lines {
 			t.line(indent, line)
 		}
@@ -245,17 +258,18 @@ func (t *table) printReruns(reruns *rerunTable) {
 	}
 }
 
-// wrapChanges breaks the first column between words. The grid would also break the name of a setting at its dots.
-func wrapChanges(g *layout.Table, width int) {
+// measureFigures returns the width of a grid without its first column.
+func measureFigures(g *layout.Table) int {
+	const gap = 2
 	figures := layout.Table{Columns: g.Columns[1:]}
 	for _, row := range g.Rows {
 		figures.Rows = append(figures.Rows, row[1:])
 	}
-	const gap, narrowest = 2, 20
-	for _, row := range g.Rows {
-		row[0].Text = strings.Join(layout.Wrap(row[0].Text, max(width-figures.Width()-gap, narrowest)), "\n")
-	}
+	return gap + figures.Width()
 }
+
+// narrowestChange is the least width in which a long change is still easy to read.
+const narrowestChange = 30
 
 // rerunsWidth keeps the figures near their change on a wide terminal.
 const rerunsWidth = 100

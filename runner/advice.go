@@ -76,6 +76,7 @@ func (j job) advise(ctx context.Context, d *judged, shared *rerunner, full bool)
 		Result:        d.res,
 		Candidates:    advice.ListCandidates(d.mitigations, j.sc, j.sys, d.res, defects),
 		Recommended:   d.recommended,
+		KeepsBrokers:  advice.KeepsBrokers(j.sc, j.sys),
 		Configuration: changed.describe,
 		Run:           func(set []string, seeds ...uint64) []*result.Result { return changed.runSeeds(ctx, set, seeds) },
 		LosesInPause:  func(set []string, length sim.Time) bool { return changed.losesInPause(ctx, set, length) },

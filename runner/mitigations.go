@@ -26,7 +26,7 @@ func Mitigations(sc *scenarios.Scenario, sys *scenarios.System) ([]models.Cure, 
 func listSafest(c models.Curer) (list []models.Cure) {
 	for _, m := range c.Harden() {
 		m.Against = []string{"lost", "skipped"}
-		list = append(list, m.Last())
+		list = append(list, m.For("lost", "skipped", "discarded").Last())
 	}
 	return list
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/advice/spelling"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/explain/summary"
@@ -20,8 +21,12 @@ type cause struct {
 	size   result.Number // messages or seconds
 	// setting is the one that the reason names, and quirk its known defect.
 	setting, quirk string
+	// allowedBy has the names, without a section, of the settings that allow the harm.
+	allowedBy []string
 	// words are the names by which models.Cure.Needs can refer to it.
 	words []string
+	// isGeneral marks the entry that stands for any cause of its figure.
+	isGeneral bool
 }
 
 // listCauses returns the causes of a run's notable figures on all its seeds: those of the worst figure first, and then by size.
@@ -34,7 +39,7 @@ func listCauses(r *result.Result) (list []cause) {
 
 		own := slices.Concat(listCausesOfWaits(f.Run, f.Figure), listCausesOfHarms(f.Run, f.Figure))
 		slices.SortStableFunc(own, func(a, b cause) int { return b.size.Cmp(a.size) })
-		list = append(list, own...)
+		list = append(append(list, own...), cause{figure: f.Figure, words: []string{f.Key()}, isGeneral: true})
 	}
 	return list
 }
@@ -44,7 +49,6 @@ func listCausesOfWaits(r *result.Result, f impact.Figure) (list []cause) {
 		if in.Side != f.Side || in.Kind != f.Kind {
 			continue
 		}
-		list = append(list, cause{figure: f}) // the figure counts even if no reason is recorded
 		for _, why := range listReasons(&in) {
 			list = append(list, newCause(f, why.To-why.From, why))
 		}
@@ -65,10 +69,13 @@ func listCausesOfHarms(r *result.Result, f impact.Figure) (list []cause) {
 		if impact.KindOf(&h) != f.Harm {
 			continue
 		}
-		list = append(list, cause{figure: f, words: wordsOfHarm(&h)})
 		for _, why := range h.Reasons {
 			c := newCause(f, result.Int(cmp.Or(why.Count, h.Count)), why)
 			c.words = append(c.words, wordsOfHarm(&h)...)
+			for allowance := range strings.SplitSeq(h.By, ", ") { // such as "acks=1" or "ack: auto"
+				name, _, _ := strings.Cut(keyOf(allowance), ":")
+				c.allowedBy = append(c.allowedBy, name)
+			}
 			list = append(list, c)
 		}
 	}
@@ -102,12 +109,13 @@ func rank(m models.Cure) int {
 	return 0
 }
 
-// isAddressedBy reports whether a mitigation changes the setting that the cause names, leaves its defect, or is declared for it.
+// isAddressedBy reports whether a mitigation changes a setting that the cause names, leaves its defect, or is declared for it.
 func (c cause) isAddressedBy(m models.Cure) bool {
 	leavesDefect := c.quirk != "" && changes(m, "version")
 	declared := slices.Concat(m.Needs, m.Causes)
-	isDeclared := slices.Contains(m.Causes, c.figure.Metric) || slices.ContainsFunc(c.words, func(word string) bool { return slices.Contains(declared, word) })
-	return isAgainst(m, c.figure) && (changes(m, c.setting) || leavesDefect || isDeclared)
+	isDeclared := slices.ContainsFunc(c.words, func(word string) bool { return slices.Contains(declared, word) })
+	forbids := slices.ContainsFunc(m.Set, func(change string) bool { return slices.Contains(c.allowedBy, spelling.Parse(change).Name) })
+	return isAgainst(m, c.figure) && (changes(m, c.setting) || forbids || leavesDefect || isDeclared)
 }
 
 // isAgainst reports whether a mitigation is meant for a figure. Messages that were lost after delivery are a part of a loss.

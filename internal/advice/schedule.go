@@ -19,6 +19,11 @@ func EvadesSchedule(sc *scenarios.Scenario, sys, changed *scenarios.System, set 
 	return (reassigns && changes(models.Cure{Set: set}, "topic.replication.factor")) || sparesServers(sc, sys, changed)
 }
 
+// KeepsBrokers reports whether the schedule of a system rules out further brokers.
+func KeepsBrokers(sc *scenarios.Scenario, sys *scenarios.System) bool {
+	return slices.ContainsFunc(listSingledOut(sc, sys), func(kind string) bool { return slices.Contains(brokerKinds, kind) })
+}
+
 // sparesServers reports whether a changed system has more servers of a kind that the scenario singles out, or servers outside all zones.
 func sparesServers(sc *scenarios.Scenario, sys, changed *scenarios.System) bool {
 	singled := listSingledOut(sc, sys)

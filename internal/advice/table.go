@@ -32,6 +32,8 @@ type Subject struct {
 	Result *result.Result
 	// Candidates are in order of preference. Recommended has the parts of the broker's recommended setup.
 	Candidates, Recommended []models.Cure
+	// KeepsBrokers is what the function of that name says of the scenario.
+	KeepsBrokers bool
 	// Configuration returns a text that identifies the system after some changes; "" if the scenario does not admit them.
 	Configuration func(set []string) string
 	// Run returns the figures of the scenario with some changes, for each seed; nil if a run was invalid or interrupted.
@@ -102,7 +104,10 @@ func (t *table) newRow(m models.Cure, runs []*result.Result) row {
 // tryCauses adds a row for each cause that has a mitigation which helps.
 func (t *table) tryCauses(causes []cause, recommended models.Cure) {
 	for _, c := range causes {
-		if slices.ContainsFunc(t.helpful, func(r row) bool { return c.isAddressedBy(r.Cure) }) {
+		hasRow := slices.ContainsFunc(t.helpful, func(r row) bool {
+			return c.isAddressedBy(r.Cure) || (c.isGeneral && c.figure.Improves(t.unchanged.worst, r.worst))
+		})
+		if hasRow {
 			continue
 		}
 		for _, m := range c.selectMitigations(t.Candidates, t.Result) {
@@ -139,7 +144,7 @@ func (t *table) tryAgainst(m models.Cure, f impact.Figure) bool {
 	return t.try(m, []impact.Figure{f}, rivals)
 }
 
-// try reruns a change, and adds its row if it does better in one of some figures than each of some rows.
+// try reruns a change, and adds its row if it beats each of some rows.
 // It reports whether the change is among the helpful ones.
 func (t *table) try(m models.Cure, figures []impact.Figure, rivals []row) bool {
 	configuration := t.Configuration(m.Set)
@@ -149,16 +154,16 @@ func (t *table) try(m models.Cure, figures []impact.Figure, rivals []row) bool {
 	t.tried = append(t.tried, configuration)
 
 	// The worst of all seeds can improve only if each seed does, so one run mostly shows that the others are not needed.
+	last := rivals[len(rivals)-1]
 	improvesWorstSeed := func(f impact.Figure) bool {
-		seed := f.FindWorst(rivals[len(rivals)-1].runs).Seed
-		runs := t.Run(m.Set, seed)
-		return runs != nil && t.newRow(m, runs).beats(rivals, f)
+		runs := t.Run(m.Set, f.FindWorst(last.runs).Seed)
+		return runs != nil && f.Improves(last.worst, t.newRow(m, runs).worst)
 	}
 	if !slices.ContainsFunc(figures, improvesWorstSeed) {
 		return false
 	}
 	r, ok := t.rerun(m)
-	if !ok || !slices.ContainsFunc(figures, func(f impact.Figure) bool { return r.beats(rivals, f) }) {
+	if !ok || slices.ContainsFunc(rivals, func(rival row) bool { return !r.beats(rival, figures) }) {
 		return false
 	}
 
@@ -173,14 +178,9 @@ func (t *table) try(m models.Cure, figures []impact.Figure, rivals []row) bool {
 	return ok
 }
 
-// beats reports whether a row has clearly less of a figure than each of some others.
-func (r row) beats(others []row, f impact.Figure) bool {
-	return !slices.ContainsFunc(others, func(other row) bool { return !f.Improves(other.worst, r.worst) })
-}
-
-// helps reports whether a row improves any figure of the run.
-func (t *table) helps(r row) bool {
-	return slices.ContainsFunc(t.figures, func(f impact.Figure) bool { return f.Improves(t.unchanged.worst, r.worst) })
+// beats reports whether a row has clearly less of one of some figures than another row.
+func (r row) beats(other row, figures []impact.Figure) bool {
+	return slices.ContainsFunc(figures, func(f impact.Figure) bool { return f.Improves(other.worst, r.worst) })
 }
 
 // addsLoss reports whether a row brings a new loss. Skipping the messages that a consumer could never process is none.
@@ -210,9 +210,16 @@ func (t *table) showInVain(recommended models.Cure) {
 	if len(recommended.Set) == 0 {
 		return
 	}
-	if r, ok := t.rerun(recommended); ok && !t.helps(r) {
-		t.rejected = append(t.rejected, r)
+	r, ok := t.rerun(recommended)
+	if !ok || r.beats(t.unchanged, t.figures) {
+		return
 	}
+
+	r.Note = i18n.Text{}
+	if t.KeepsBrokers {
+		r.Note = i18n.T("More brokers were not tried, because the faults would spare them.")
+	}
+	t.rejected = append(t.rejected, r)
 }
 
 // failoverTime is how long a pause outlasts its detection, so that another broker has taken over when it ends.
@@ -238,7 +245,7 @@ func (t *table) guardAgainstPause(r row) (guarded row, ok bool) {
 		return r, false
 	}
 	guarded, ok = t.rerun(both)
-	return guarded, ok && t.helps(guarded) && !t.addsLoss(guarded)
+	return guarded, ok && guarded.beats(t.unchanged, t.figures) && !t.addsLoss(guarded)
 }
 
 // describe returns a row as a result keeps it.
@@ -249,7 +256,6 @@ func (t *table) describe(r row) result.Advice {
 	}
 	if a.Plan != nil {
 		a.Action = cmp.Or(a.Action, migration.Word(t.Result.Config.Set["version"], r.Cure))
-		a.Note = r.Only(migration.Select(r.Set)).Note // the notes of its settings are steps on a running cluster
 	}
 	if r.RaisesLimit {
 		a.TradeOff = i18n.Join([]i18n.Text{i18n.T("it only raises a limit, which a longer fault reaches too"), a.TradeOff}, "; ")
@@ -273,6 +279,9 @@ func (t *table) describe(r row) result.Advice {
 // listEffects returns an entry for each metric that a row improves.
 func (t *table) listEffects(r row) (list []result.Advice) {
 	common := t.describe(r)
+	if common.Plan != nil { // the notes of its settings are steps on a running cluster
+		common.Note = r.Only(migration.Select(r.Set)).Note
+	}
 	for _, f := range t.figures {
 		isListed := slices.ContainsFunc(list, func(a result.Advice) bool { return a.For == f.Target() })
 		if isListed || !f.Improves(t.unchanged.worst, r.worst) {

@@ -105,6 +105,16 @@ func TestTheRowsOfATable(t *testing.T) {
 			outcomes: map[string]outcome{"a=1": {down: 10}, "r=1 a=1": {down: 9}},
 			want:     []string{"a=1"},
 		},
+		"one that avoids the price of a row above is shown": {
+			own: outcome{down: 20, lost: 700}, named: "a", candidates: []models.Cure{against("a=1")}, recommended: []models.Cure{against("r=1")},
+			outcomes: map[string]outcome{"a=1": {down: 46}, "r=1 a=1": {down: 20}},
+			want:     []string{"a=1", "r=1 a=1"},
+		},
+		"a mitigation for any cause yields to that of the named one": {
+			own: outcome{lost: 9}, named: "a", candidates: []models.Cure{against("any=1").For("lost"), against("a=1")},
+			outcomes: map[string]outcome{"any=1": {lost: 5}, "a=1": {}},
+			want:     []string{"a=1"}, wantFull: []string{"any=1", "a=1"},
+		},
 		"it has only what the system lacks and admits": {
 			own: outcome{down: 30}, named: "a", recommended: []models.Cure{against("inForce=1"), against("refused=1"), against("r=1")},
 			outcomes: map[string]outcome{"r=1": {down: 1}},

@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	costOfReplicas i18n.Msg = "each replica uses disk space and replication bandwidth"
+	costOfReplicas i18n.Msg = "existing topics need a reassignment, and more disk and bandwidth"
 	costOfMachines i18n.Msg = "it requires more machines"
 	costOfAcks     i18n.Msg = "every write waits for the followers"
 	costOfMinISR   i18n.Msg = "writes are rejected while fewer than two replicas are in sync"
@@ -48,7 +48,7 @@ func idempotent(tradeOff i18n.Msg) models.Cure {
 
 // allAcks makes producers wait for the in-sync replicas.
 func allAcks() models.Cure {
-	return models.Mitigation(models.AgainstLoss, costOfAcks, "producer.acks=all").For("lost", "skipped").Accompanied(idempotent(costOfInFlight))
+	return models.Mitigation(models.AgainstLoss, costOfAcks, "producer.acks=all").Accompanied(idempotent(costOfInFlight))
 }
 
 func cleanElections() models.Cure {

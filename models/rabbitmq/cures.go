@@ -98,12 +98,12 @@ func (c *Cluster) quorumQueues(against []string) models.Cure {
 
 // publisherConfirms returns the Cure for producers that wait for no response. One that waits also waits on a dead connection.
 func (c *Cluster) publisherConfirms() models.Cure {
-	return models.Mitigation(models.AgainstLoss, "the producer has to wait for confirms and handle nacks", "producer.confirms=true").For("lost").
+	return models.Mitigation(models.AgainstLoss, "the producer has to wait for confirms and handle nacks", "producer.confirms=true").
 		Accompanied(c.shorterHeartbeat())
 }
 
 func onDisk(change string) models.Cure {
-	return models.Mitigation(models.AgainstLoss, "every message is written to disk", change).For("lost")
+	return models.Mitigation(models.AgainstLoss, "every message is written to disk", change)
 }
 
 // Harden returns the settings with which a confirmed message is in a queue that keeps it. Only a quorum queue flushes it on a majority.

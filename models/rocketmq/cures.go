@@ -116,7 +116,7 @@ func (c *Cluster) Cures() []models.Cure {
 			If(mode == "controller" && slaves > 0 && set.Int(models.Broker, "minInSyncReplicas") < 2),
 		withSendOK(models.Mitigation(loss, costOfSyncMaster, "broker.inSyncReplicas=2").Named("sync-master").Noting(groupSize)).
 			If(slaves > 0 && (elects || synchronous)),
-		withSendOK(waitForSlave).If(slaves > 0),
+		withSendOK(waitForSlave).For("mode=classic").If(slaves > 0), // no slave takes over, so it has to have every message
 		withSendOK(waitForSlave.Plus(waitForDisk)).If(slaves > 0),
 		withSendOK(models.Mitigation(loss, costOfSlave, "slaves=1").Named("slave").Plus(waitForSlave)).If(slaves == 0 && !elects),
 		models.Mitigation(append([]string{"weak_acks"}, writes...), costOfSecondSlave, "slaves=2").Named("slave").
@@ -174,7 +174,7 @@ func (c *Cluster) Cures() []models.Cure {
 		heartbeats.Plus(c.cfg.Lower(down, costOfPolling, models.ConsumerSection, "pollNameServerInterval", 5000)),
 		models.Mitigation([]string{"skipped"},
 			"a group without committed offsets reads the whole topic", "consumer.consumeFromWhere=CONSUME_FROM_FIRST_OFFSET"),
-		requireSendOK().Given("FLUSH_SLAVE_TIMEOUT", "FLUSH_DISK_TIMEOUT", "SLAVE_NOT_AVAILABLE").For("lost"),
+		requireSendOK().Given("FLUSH_SLAVE_TIMEOUT", "FLUSH_DISK_TIMEOUT", "SLAVE_NOT_AVAILABLE").For("harm.took-over"),
 	})
 }
 
