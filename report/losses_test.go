@@ -20,14 +20,14 @@ func TestALossLineSaysWhichMessages(t *testing.T) {
 	corrupted.Clients = []string{"consumer-0"}
 
 	for want, harms := range map[string][]result.Harm{
-		"1–9 s 20 messages were lost (during 1.0–2.0 s and 5–9 s, no longer stored)":   {lost(5, 9, gone), lost(1, 2, gone)},
-		"up to 2 s 10 messages were lost (written then, no longer stored)":             {lost(-4, 2, gone)},
-		"3.0 s 10 messages were lost (written then, still on a disk but not readable)": {lost(3, 3, result.Storage{Stranded: 10})},
-		"3.0 s 10 messages were lost (written then)":                                   {lost(3, 3, result.Storage{})},
-		"3.0–4.0 s 10 messages were skipped (written then, still stored)":              {skipped},
-		"3.0–4.0 s 10 messages were corrupted":                                         {corrupted},
-		"no downtime 10 messages were corrupted":                                       {undelivered},
-		"4 of them still on a disk but not readable, 6 of them no longer stored)":      {lost(3, 3, result.Storage{Stranded: 4, Gone: 6})},
+		"1–9 s 20 messages were lost (during 1.0–2.0 s and 5–9 s, no longer stored)":        {lost(5, 9, gone), lost(1, 2, gone)},
+		"up to 2 s 10 messages were lost (acknowledged then, no longer stored)":             {lost(-4, 2, gone)},
+		"3.0 s 10 messages were lost (acknowledged then, still on a disk but not readable)": {lost(3, 3, result.Storage{Stranded: 10})},
+		"3.0 s 10 messages were lost (acknowledged then)":                                   {lost(3, 3, result.Storage{})},
+		"3.0–4.0 s 10 messages were skipped (acknowledged then, still stored)":              {skipped},
+		"3.0–4.0 s 10 messages were corrupted":                                              {corrupted},
+		"no downtime 10 messages were corrupted":                                            {undelivered},
+		"4 of them still on a disk but not readable, 6 of them no longer stored)":           {lost(3, 3, result.Storage{Stranded: 4, Gone: 6})},
 	} {
 		r := draw{}.result(1)
 		r.Harms = harms
@@ -54,7 +54,7 @@ func TestEachReasonOfALossHasItsCountAndPeriod(t *testing.T) {
 	} {
 		r := draw{lost: 100}.result(1)
 		r.Harms[0].Reasons, r.Harms[0].Storage = reasons, result.Storage{Gone: 100}
-		brief := strings.NewReplacer(" (written then, no longer stored)", "", "messages were ", "").Replace(screenOf(t, r))
+		brief := strings.NewReplacer(" (acknowledged then, no longer stored)", "", "messages were ", "").Replace(screenOf(t, r))
 		require.Contains(t, brief, want+" Details")
 	}
 }
@@ -67,7 +67,7 @@ func TestALineClaimsOnlyWhatIsKnownOfItsOwnMessages(t *testing.T) {
 	h.Reasons = []result.Reason{
 		{Rule: "a", Text: result.Text{En: "a"}, Count: 80}, {Rule: "b", Text: result.Text{En: "b"}, From: result.Int(50), To: result.Int(50), Count: 20},
 	}
-	require.Contains(t, screenOf(t, r), "80 messages were lost (written then): a. 50.0 s 20 messages were lost (written then): b.")
+	require.Contains(t, screenOf(t, r), "80 messages were lost (acknowledged then): a. 50.0 s 20 messages were lost (written then): b.")
 }
 
 func TestEachGroupThatSkipsHasItsLine(t *testing.T) {
@@ -77,11 +77,11 @@ func TestEachGroupThatSkipsHasItsLine(t *testing.T) {
 		{Kind: result.HarmSkipped, Subscriber: "b", Count: 30, Reasons: because("reset", 0)},
 	}
 	require.Contains(t, screenOf(t, r),
-		"40 messages were skipped (written then, for group a): reset. 0.0 s 30 messages were skipped (written then, for group b)")
+		"40 messages were skipped (acknowledged then, for group a): reset. 0.0 s 30 messages were skipped (written then, for group b)")
 
 	r.Model, r.Harms = "rabbitmq", r.Harms[:1]
 	r.Ledger.Reads = []result.ReadOutcomes{{Subscriber: "a"}, {Subscriber: "b"}}
-	require.Contains(t, screenOf(t, r), "40 messages were skipped (written then, for the consumers of a)")
+	require.Contains(t, screenOf(t, r), "40 messages were skipped (acknowledged then, for the consumers of a)")
 }
 
 func TestAnotherSeedDoesNotBorrowTheCauseOfALine(t *testing.T) {

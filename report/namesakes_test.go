@@ -57,14 +57,14 @@ func TestAMessageThatTwoGroupsSkipCountsOnce(t *testing.T) {
 	assert.Equal(t, r.Metrics["skipped"].Whole(), r.Missing())
 	screen := screenOf(t, r)
 	assert.Contains(t, screen, "kafka: "+skipped+" messages were skipped")
-	assert.Regexp(t, skipped+` messages were skipped \(written then, for group new-\d`, screen)
+	assert.Regexp(t, skipped+` messages were skipped \(acknowledged then, for group new-\d`, screen)
 }
 
 func TestEachTopicKeepsItsOwnSkippedMessages(t *testing.T) {
 	r := runText(t, strings.Replace(twoGroupsSkip, "streams: [", "streams: [{name: pay, producers: [{rate: 20}], consumers: [{group: new}]}, ", 1)).Results[0]
 	screen := screenOf(t, r)
-	assert.Regexp(t, `skipped \(written then, in audit, for group new-[12]`, screen)
-	assert.Contains(t, screen, fmt.Sprintf("%d messages were skipped (written then, in pay, for group new-0", r.Ledger.Reads[0].Skipped))
+	assert.Regexp(t, `skipped \(acknowledged then, in audit, for group new-[12]`, screen)
+	assert.Contains(t, screen, fmt.Sprintf("%d messages were skipped (acknowledged then, in pay, for group new-0", r.Ledger.Reads[0].Skipped))
 }
 
 func TestGroupsThatSkipPartlyTheSameMessagesGetALineEach(t *testing.T) {

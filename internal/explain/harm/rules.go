@@ -81,7 +81,7 @@ var (
 	ruleConnectionBroke = rules.Add(blocker.Rule{ID: "connection-broke", Kind: blocker.Reconnecting, Params: "CONSUMER BROKER",
 		Msg: "the connection of %s to %s broke"})
 	ruleClosedByPause = rules.Add(blocker.Rule{ID: "closed-by-pause", Kind: blocker.MinorityPaused, Params: "BROKER CONSUMER",
-		Msg: "%s paused itself and closed the connection of %s"})
+		Msg: "%s stopped serving because of a partition, and closed the connection of %s"})
 	ruleClosedByOperator = rules.Add(blocker.Rule{ID: "closed-by-operator", Kind: blocker.Reconnecting, Params: "CONSUMER",
 		Msg: "an operator closed the connection of %s"})
 	ruleClosedByServer = rules.Add(blocker.Rule{ID: "closed-by-server", Kind: blocker.Reconnecting, Params: "BROKER CONSUMER ERROR",

@@ -169,7 +169,10 @@ func (s *share) word(r *result.Result, kind result.HarmKind) (line result.BlockL
 		}
 		times = i18n.Textf("during %s", i18n.List(list))
 	} else if n == 1 && (slices.Contains(impact.Undelivered, kind) || kind == result.HarmDiscarded) {
-		times = i18n.T("written then")
+		times = i18n.T("acknowledged then")
+		if s.harm.Unconfirmed() {
+			times = i18n.T("sent then")
+		}
 	}
 
 	line.What = i18n.Chain(brackets, wordHarm(r, kind, s.Count), i18n.Chain(comma, times, topics, s.wordGroup(r), s.wordStorage()))
@@ -238,7 +241,7 @@ func (c *composer) tellSideEffects() {
 	idle := max(r.Metrics["read_idle"], r.Metrics["deliveries_stopped"])
 	if impact.Count(r, result.HarmLost)+impact.Count(r, result.HarmSkipped) > 0 && idle >= 2*down+briefBreak {
 		length := wordLength(max(r.Metrics["read_idle"], idle-down))
-		c.addLine(r, result.BlockLine{What: i18n.Textf("without the lost or skipped messages, a partition or queue delivered nothing for %s", length)})
+		c.addLine(r, result.BlockLine{What: i18n.Textf("a partition or queue delivered nothing for %s, because its messages were lost or skipped", length)})
 	}
 
 	var delivered int64

@@ -124,6 +124,11 @@ func (w *wait) has(side result.Side) bool {
 	return slices.ContainsFunc(w.pieces, func(p piece) bool { return p.incident.Side == side })
 }
 
+// isOpen reports whether a wait still held when the run ended.
+func (w *wait) isOpen() bool {
+	return slices.ContainsFunc(w.pieces, func(p piece) bool { return p.incident.Open && p.To >= p.incident.To })
+}
+
 func (w *wait) isPartOf(in *result.Incident) bool {
 	return slices.ContainsFunc(w.pieces, func(p piece) bool { return p.incident == in })
 }
@@ -221,13 +226,16 @@ func (c *composer) tellInOrder(byLength []*wait) {
 	}
 }
 
-// tellOtherWait adds the longest wait of an incident that only another seed has, unless its cause has been told.
+// tellOtherWait adds the longest wait of an incident that only another seed has, or the one that did not end, unless its cause has been told.
 func (c *composer) tellOtherWait(f finding) {
 	waits := listWaits(f.incident)
 	if len(waits) == 0 {
 		return
 	}
 	w := waits[0]
+	if last := slices.IndexFunc(waits, (*wait).isOpen); f.Open && last >= 0 {
+		w = waits[last]
+	}
 	if !f.Open && (c.hasTold(&w.pieces[0].Reason) || blocker.Kind(w.pieces[0].Blocker) == blocker.CatchingUp) {
 		return
 	}
