@@ -123,6 +123,9 @@ func (t *table) wordService(s result.Service) string {
 			lines, longest = append(lines, unbroken(t.say(k.inCell, wordExtent(e)))), e.Length
 		}
 	}
+	if s.Down.Open && !s.Stopped.Open && !impact.Exceeds(s.Down.Length, s.Stopped.Length) { // no figure above says so
+		lines = append(lines, unbroken(t.say(labelUnrecovered)))
+	}
 	return strings.Join(lines, "\n")
 }
 
@@ -154,7 +157,7 @@ func (l language) wordChange(r *result.Result, a result.Advice) string {
 func (t *table) wordConditions(a result.Advice) (lines []string) {
 	switch {
 	case a.For == "" && impact.AddsLoss(a.Without, a.With):
-		return []string{t.say("Not recommended: it brings a new loss.")}
+		return []string{t.say("Not recommended: it brings a new or larger loss.")}
 	case a.For == "":
 		return []string{t.join(sentences, t.say("These recommended settings do not help here."), t.in(a.Note))}
 	}
@@ -299,7 +302,11 @@ func (t *table) showsMigration() bool {
 func (t *table) whatIf() string {
 	for _, y := range t.s.systems {
 		if r := shownRun(y); r != nil && len(r.Advice) > 0 {
-			return t.commandWith(y.name, r.Seed, r.Advice[0].Set)
+			fix, seed := r.Advice[0], r.Seed
+			if len(fix.Seeds) > 0 { // the first has the problem
+				seed = fix.Seeds[0]
+			}
+			return t.commandWith(y.name, seed, fix.Set)
 		}
 	}
 	return ""

@@ -39,6 +39,7 @@ func TestTheTableOfReruns(t *testing.T) {
 		"what if (seed 4) lost failed writes reads nothing changes 0 0 until end 0 s x=1 0 0 50 s": {
 			For: "write_downtime", Seeds: []uint64{4}, Without: forEver, With: outage,
 		},
+		"x=1 0 0 0 s 0 s did not recover":           {For: "lost", Without: harmed("lost", 9), With: result.WorstSeed{Writes: result.Service{Down: result.Extent{Open: true}}}},
 		"nothing changes 1,300 0 0 s 0 s x=1 85 0":  {For: "lost", Without: harmed("lost", 1300), With: harmed("lost", 85)},
 		"lost failed duplicated writes reads":       {For: "duplicates", Without: harmed("duplicates", 90)},
 		"x=1 0 0 0 s 0 s Cost: it is slower; it is": {For: "lost", Without: harmed("lost", 9), TradeOff: result.Text{En: "it is slower; it is larger"}},
@@ -46,7 +47,7 @@ func TestTheTableOfReruns(t *testing.T) {
 		"Cost: throughput 900/s → 40/s.": {
 			For: "lost", Without: harmed("lost", 9), Price: []result.Change{{Metric: "throughput", Before: result.Int(900), After: result.Int(40)}},
 		},
-		"x=1 7 0 0 s 0 s Not recommended: it brings a new loss.":           {Without: outage, With: harmed("skipped", 7)},
+		"x=1 7 0 0 s 0 s Not recommended: it brings a new or larger loss.": {Without: outage, With: harmed("skipped", 7)},
 		"x=1 0 0 50 s 0 s These recommended settings do not help here.":    {Without: outage, With: outage, TradeOff: result.Text{En: "it is slower"}},
 		"what if lost failed writes reads x=1 (write_downtime: 50.0 s → 7": {For: "write_downtime", Before: result.Int(50), Worst: result.Int(7)}, // of an early release
 	} {

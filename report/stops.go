@@ -65,7 +65,7 @@ func (t *table) stopCell(y row, side result.Side) cell {
 	}
 	isOpen := func(r *result.Result) bool { return impact.FindOpen(r, side) != nil }
 	if !isMarked && slices.ContainsFunc(y.everySeed, isOpen) {
-		lines = append(lines, unbroken(t.say("did not recover")))
+		lines = append(lines, unbroken(t.say(labelUnrecovered)))
 	}
 
 	switch {

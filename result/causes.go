@@ -63,7 +63,7 @@ type Advice struct {
 	Set []string `json:"set"`
 	// Action says in words what is done, if the changes are not only settings: "running 4 consumers instead of 1".
 	Action Text `json:"action,omitzero"`
-	// Before and After are the metric with the run's own seed, and Worst is its highest value after the change with any
+	// Before and After are the metric with the first of Seeds, and Worst is its highest value after the change with any
 	// of Seeds. Open says that Before is a lower bound, because service had not resumed.
 	Before Number   `json:"before"`
 	After  Number   `json:"after"`
@@ -81,7 +81,7 @@ type Advice struct {
 	// Widens, Remains, Gap and Becomes are only in files of earlier releases. With tells what they told.
 	Widens  []Widening `json:"widens,omitempty"`
 	Remains []Change   `json:"remains,omitempty"`
-	// Stuck says that the cluster does not fully recover with the change, on some seed.
+	// Stuck says that the cluster does not fully recover with the change, although it does without.
 	Stuck   bool    `json:"stuck,omitempty"`
 	Gap     *Change `json:"gap,omitempty"`
 	Becomes *Change `json:"becomes,omitempty"`

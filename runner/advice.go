@@ -10,6 +10,7 @@ import (
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/advice"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
@@ -29,29 +30,58 @@ const (
 // lightRate is the number of messages per second to which the run of a pause lowers a heavier load.
 const lightRate = 20
 
-// advise adds the table of reruns to the results of all jobs.
+// advise adds the table of reruns to the results of all jobs. The seeds of one system share their reruns.
 func (p *pool) advise(ctx context.Context) {
+	var systems [][]int // the jobs of each
+	index := map[*scenarios.System]int{}
+	for i, j := range p.jobs {
+		if _, known := index[j.sys]; !known {
+			index[j.sys] = len(systems)
+			systems = append(systems, nil)
+		}
+		systems[index[j.sys]] = append(systems[index[j.sys]], i)
+	}
+
 	var wg sync.WaitGroup
 	var next, finished atomic.Int64
 	shared := newRerunner(p.opt)
 	p.opt.Meter.stage()
 	wanted := p.wantsAdvice()
-	for range min(workers(p.opt.Jobs), len(p.jobs)) {
+	for range min(workers(p.opt.Jobs), len(systems)) {
 		wg.Go(func() {
-			for i := int(next.Add(1)) - 1; i < len(p.jobs); i = int(next.Add(1)) - 1 {
-				j, d := p.jobs[i], p.done[i]
-				if p.opt.AdviceProgress != nil {
-					p.opt.AdviceProgress(int(finished.Load()), len(p.jobs), j.sc.Name+" "+j.sys.Name)
+			for n := int(next.Add(1)) - 1; n < len(systems); n = int(next.Add(1)) - 1 {
+				changed, seeds := newChangedRuns(shared, p.jobs[systems[n][0]]), p.listValidRuns(systems[n])
+				for _, i := range systems[n] {
+					j, d := p.jobs[i], p.done[i]
+					if p.opt.AdviceProgress != nil {
+						p.opt.AdviceProgress(int(finished.Load()), len(p.jobs), j.sc.Name+" "+j.sys.Name)
+					}
+					if d.res.Verdict != result.Invalid && wanted(d.res) {
+						p.errs[i] = j.advise(ctx, d, seeds, changed, p.opt.Advice == FullAdvice)
+					}
+					d.short = ctx.Err() != nil
+					finished.Add(1)
 				}
-				if d.res.Verdict != result.Invalid && wanted(d.res) {
-					p.errs[i] = j.advise(ctx, d, shared, p.opt.Advice == FullAdvice)
-				}
-				d.short = ctx.Err() != nil
-				finished.Add(1)
 			}
 		})
 	}
 	wg.Wait()
+}
+
+// listValidRuns returns the results of some jobs and of their other seeds, one for each seed.
+func (p *pool) listValidRuns(jobs []int) (runs []*result.Result) {
+	var others []*result.Result
+	for _, i := range jobs {
+		if r := p.done[i].res; r.Verdict != result.Invalid {
+			runs, others = append(runs, r), append(others, r.WithOtherSeeds()[1:]...)
+		}
+	}
+	for _, other := range others {
+		if !slices.ContainsFunc(runs, func(r *result.Result) bool { return r.Seed == other.Seed }) {
+			runs = append(runs, other)
+		}
+	}
+	return runs
 }
 
 // wantsAdvice returns a function that reports whether Options.AdviseOn has chosen a result.
@@ -63,10 +93,9 @@ func (p *pool) wantsAdvice() func(*result.Result) bool {
 	return func(r *result.Result) bool { return slices.Contains(chosen, r) }
 }
 
-// advise adds the table of reruns to a run of the job's system.
-func (j job) advise(ctx context.Context, d *judged, shared *rerunner, full bool) (err error) {
+// advise adds the table of reruns to a run of the job's system, which has also run with some seeds.
+func (j job) advise(ctx context.Context, d *judged, seeds []*result.Result, changed *changedRuns, full bool) (err error) {
 	defer j.recoverPanic(&err)
-	changed := &changedRuns{rerunner: shared, job: j, scenarios: map[string]*scenarios.Scenario{"": j.sc}, results: map[runKey]*result.Result{}}
 	defects := d.defects
 	for _, replay := range d.replays {
 		defects = slices.Concat(defects, replay.defects)
@@ -74,6 +103,7 @@ func (j job) advise(ctx context.Context, d *judged, shared *rerunner, full bool)
 
 	d.res.Advice, d.res.Rejected = advice.Tabulate(advice.Subject{
 		Result:        d.res,
+		Others:        sliceutil.Filter(seeds, func(r *result.Result) bool { return r != d.res }),
 		Candidates:    advice.ListCandidates(d.mitigations, j.sc, j.sys, d.res, defects),
 		Recommended:   d.recommended,
 		KeepsBrokers:  advice.KeepsBrokers(j.sc, j.sys),

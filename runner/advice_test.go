@@ -59,7 +59,7 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 		"static-membership":                  "read_downtime: consumer.group.instance.id=member",
 		"retention":                          "lost: topic.retention.ms=40000",
 		"auto-ack":                           "lost: consumer.ack=after",
-		"auto-ack-beside-transient-messages": "lost: consumer.ack=after",
+		"auto-ack-beside-transient-messages": "lost: producer.delivery_mode=2",
 		"master-gone-for-good":               "discarded: broker.brokerRole=SYNC_MASTER producer.requireSendOK=true",
 		"auto-delete":                        "lost: queue.auto-delete=false",
 		"small-prefetch":                     "read_lagging: consumer.prefetch=100",
@@ -280,4 +280,14 @@ func TestTheDefaultIsTriedBeforeABolderValue(t *testing.T) {
 	file, err := Run(t.Context(), Options{Scenarios: []*scenarios.Scenario{sc}, Advice: SomeAdvice})
 	require.NoError(t, err)
 	require.Equal(t, []string{"kafka.broker.broker.session.timeout.ms=9000"}, file.Results[0].Advice[0].Set)
+}
+
+// Manual acknowledgement alone saves nothing here: the requeued messages are transient, and their node restarts.
+func TestTwoCausesOfOneLossGetARowThatEndsIt(t *testing.T) {
+	data, err := os.ReadFile("testdata/advice/auto-ack-beside-transient-messages.yaml")
+	require.NoError(t, err)
+	r := run(t, Options{Scenarios: inline(t, string(data)), Advice: SomeAdvice}).Results[0]
+	require.True(t, slices.ContainsFunc(r.Advice, func(a result.Advice) bool {
+		return a.For == "lost" && a.Worst == 0 && slices.Contains(a.Set, "rabbitmq.consumer.ack=after")
+	}), r.Advice)
 }

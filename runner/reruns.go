@@ -57,13 +57,20 @@ func (re *rerunner) run(ctx context.Context, j job) (*result.Result, error) {
 	return d.res, nil
 }
 
-// changedRuns are the scenarios and runs of one table.
+// changedRuns are the scenarios and runs of one system.
 type changedRuns struct {
 	*rerunner
 	job
 	scenarios map[string]*scenarios.Scenario // by set; nil for one that is not admitted
+	described map[string]string              // by set
 	results   map[runKey]*result.Result
 	err       error // a bug of mqsim in a rerun
+}
+
+func newChangedRuns(shared *rerunner, j job) *changedRuns {
+	return &changedRuns{
+		rerunner: shared, job: j, scenarios: map[string]*scenarios.Scenario{"": j.sc}, described: map[string]string{}, results: map[runKey]*result.Result{},
+	}
 }
 
 // runKey identifies a rerun.
@@ -83,12 +90,12 @@ func (c *changedRuns) scenarioWith(set []string) *scenarios.Scenario {
 
 // describe is advice.Subject.Configuration.
 func (c *changedRuns) describe(set []string) string {
-	sc := c.scenarioWith(set)
-	if sc == nil {
-		return ""
+	sc, key := c.scenarioWith(set), strings.Join(set, "\n")
+	if sc != nil && c.described[key] == "" {
+		ofScenario := slices.DeleteFunc(slices.Clone(set), func(change string) bool { return change[0] != '/' })
+		c.described[key] = inForce(sc.System(c.sys.Name)) + strings.Join(ofScenario, "\n")
 	}
-	ofScenario := slices.DeleteFunc(slices.Clone(set), func(change string) bool { return change[0] != '/' })
-	return inForce(sc.System(c.sys.Name)) + strings.Join(ofScenario, "\n")
+	return c.described[key]
 }
 
 // runSeeds is advice.Subject.Run. The seeds that have not run yet do so in parallel.

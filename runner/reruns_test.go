@@ -61,6 +61,7 @@ func TestEachRowHasTheFiguresOfItsChange(t *testing.T) {
 
 func TestNoServerIsAddedThatAFaultWouldSpare(t *testing.T) {
 	const rabbit, rocket = `x: {model: rabbitmq, version: "4.2", nodes: 1}`, `x: {model: rocketmq, version: "5.3"}`
+	const zoned = `x: {model: rabbitmq, version: "4.2", nodes: 4, zones: [a, b]}`
 	for _, c := range []struct {
 		system, fault, change string
 		isAdmitted            bool
@@ -70,6 +71,8 @@ func TestNoServerIsAddedThatAFaultWouldSpare(t *testing.T) {
 		{rabbit, "action: kill, selector: n1", "queue.x-queue-type=quorum", true},
 		{rabbit, "action: partition, between: [consumers, n1]", "nodes=3", false},
 		{rabbit, "action: partition, between: [consumers, primary]", "nodes=3", false},
+		{zoned, "action: partition, between: [zone(a), zone(b)]", "zones=[a,b,third]", false},
+		{zoned, "action: kill, selector: zone(a)", "zones=[a,b,third]", true},
 		{rocket, "action: kill, selector: broker-a-0", "slaves=2", false},
 		{rocket, "action: kill, selector: broker-a-0", "brokerGroups=2", false},
 		{rocket, "action: kill, selector: broker-a-0", "mode=controller", true}, // a broker's crash does not concern controllers
@@ -93,4 +96,11 @@ func TestTheResultsAreKnownBeforeTheReruns(t *testing.T) {
 	})
 	require.Equal(t, 1, early)
 	require.Equal(t, []string{"kafka.broker.zookeeper.session.timeout.ms=6000"}, f.Results[0].Advice[0].Set)
+}
+
+func TestATableCoversAllSeedsOfTheCommand(t *testing.T) {
+	f := run(t, Options{Scenarios: []*scenarios.Scenario{load(t, "failover")}, Systems: []string{"kafka"}, Seeds: []uint64{1, 2}, Advice: SomeAdvice})
+	require.Equal(t, []uint64{1, 2}, f.Results[0].Advice[0].Seeds)
+	require.Equal(t, []uint64{2, 1}, f.Results[1].Advice[0].Seeds)
+	require.Equal(t, f.Results[0].Advice[0].With, f.Results[1].Advice[0].With)
 }

@@ -18,6 +18,7 @@ import (
 // cause is one reason for a figure of the report.
 type cause struct {
 	figure impact.Figure
+	run    *result.Result
 	size   result.Number // messages or seconds
 	// setting is the one that the reason names, and quirk its known defect.
 	setting, quirk string
@@ -30,16 +31,18 @@ type cause struct {
 }
 
 // listCauses returns the causes of a run's notable figures on all its seeds: those of the worst figure first, and then by size.
-func listCauses(r *result.Result) (list []cause) {
-	runs := r.WithOtherSeeds()
-	for _, f := range summary.ListFindings(r) {
-		if f.Harm == "" && f.Measure(f.FindWorst(runs)) < impact.BriefStop {
+func listCauses(runs []*result.Result) (list []cause) {
+	for _, f := range summary.ListFindings(runs[0], runs) {
+		if f.Harm == "" && !f.Open && f.Measure(f.FindWorst(runs)) < impact.BriefStop {
 			continue
 		}
 
 		own := slices.Concat(listCausesOfWaits(f.Run, f.Figure), listCausesOfHarms(f.Run, f.Figure))
 		slices.SortStableFunc(own, func(a, b cause) int { return b.size.Cmp(a.size) })
-		list = append(append(list, own...), cause{figure: f.Figure, words: []string{f.Key()}, isGeneral: true})
+		for _, c := range append(own, cause{words: []string{f.Key()}, isGeneral: true}) {
+			c.figure, c.run = f.Figure, f.Run
+			list = append(list, c)
+		}
 	}
 	return list
 }
@@ -50,7 +53,7 @@ func listCausesOfWaits(r *result.Result, f impact.Figure) (list []cause) {
 			continue
 		}
 		for _, why := range listReasons(&in) {
-			list = append(list, newCause(f, why.To-why.From, why))
+			list = append(list, newCause(why.To-why.From, why))
 		}
 	}
 	return list
@@ -70,7 +73,7 @@ func listCausesOfHarms(r *result.Result, f impact.Figure) (list []cause) {
 			continue
 		}
 		for _, why := range h.Reasons {
-			c := newCause(f, result.Int(cmp.Or(why.Count, h.Count)), why)
+			c := newCause(result.Int(cmp.Or(why.Count, h.Count)), why)
 			c.words = append(c.words, wordsOfHarm(&h)...)
 			for allowance := range strings.SplitSeq(h.By, ", ") { // such as "acks=1" or "ack: auto"
 				name, _, _ := strings.Cut(keyOf(allowance), ":")
@@ -82,8 +85,8 @@ func listCausesOfHarms(r *result.Result, f impact.Figure) (list []cause) {
 	return list
 }
 
-func newCause(f impact.Figure, size result.Number, why result.Reason) cause {
-	return cause{figure: f, size: size, setting: why.Setting, quirk: why.Quirk, words: wordsOfReason(why)}
+func newCause(size result.Number, why result.Reason) cause {
+	return cause{size: size, setting: why.Setting, quirk: why.Quirk, words: wordsOfReason(why)}
 }
 
 func wordsOfReason(why result.Reason) []string {
@@ -94,9 +97,9 @@ func wordsOfHarm(h *result.Harm) []string {
 	return append(strings.Split(h.By, ", "), h.Cause, h.Status)
 }
 
-// selectMitigations returns the candidates that address a cause of a run.
-func (c cause) selectMitigations(candidates []models.Cure, r *result.Result) []models.Cure {
-	list := sliceutil.Filter(candidates, func(m models.Cure) bool { return c.isAddressedBy(m) && ShowsCause(r, m) })
+// selectMitigations returns the candidates that address a cause.
+func (c cause) selectMitigations(candidates []models.Cure) []models.Cure {
+	list := sliceutil.Filter(candidates, func(m models.Cure) bool { return c.isAddressedBy(m) && ShowsCause(c.run, m) })
 	slices.SortStableFunc(list, func(a, b models.Cure) int { return rank(a) - rank(b) })
 	return list
 }
@@ -123,7 +126,7 @@ func isAgainst(m models.Cure, f impact.Figure) bool {
 	return len(m.Set) > 0 && slices.Contains(m.Against, cmp.Or(f.Metric, "lost"))
 }
 
-// ShowsCause reports whether a run, on any seed that is explained, has one of the causes that a mitigation needs.
+// ShowsCause reports whether a run has one of the causes that a mitigation needs.
 func ShowsCause(r *result.Result, m models.Cure) bool {
 	isNeeded := func(word string) bool { return slices.Contains(m.Needs, word) }
 	hasNeeded := func(why result.Reason) bool { return slices.ContainsFunc(wordsOfReason(why), isNeeded) }
@@ -132,7 +135,5 @@ func ShowsCause(r *result.Result, m models.Cure) bool {
 		return slices.ContainsFunc(wordsOfHarm(&h), isNeeded) || slices.ContainsFunc(h.Reasons, hasNeeded)
 	}
 
-	return len(m.Needs) == 0 || slices.ContainsFunc(append([]*result.Result{r}, r.Spread.Explained()...), func(run *result.Result) bool {
-		return slices.ContainsFunc(run.Incidents, inIncident) || slices.ContainsFunc(run.Harms, inHarm)
-	})
+	return len(m.Needs) == 0 || slices.ContainsFunc(r.Incidents, inIncident) || slices.ContainsFunc(r.Harms, inHarm)
 }

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/advice/migration"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -20,11 +21,26 @@ func (t *table) recommend() (setup models.Cure) {
 	return t.reduce(setup)
 }
 
-// addHelpful adds to the recommended setup the settings that have helped, since a run can have several causes.
-func (t *table) addHelpful(setup models.Cure) models.Cure {
+// addMitigations adds to the recommended setup the settings that have helped, since a run can have several causes. A cause of
+// a loss adds its first setting even if that did not help alone: the messages that it saves can be lost to the next cause.
+func (t *table) addMitigations(setup models.Cure, causes []cause) models.Cure {
+	var list []models.Cure
 	for _, r := range t.helpful {
-		contradicts := slices.ContainsFunc(r.Set, func(change string) bool { return changes(setup, keyOf(change)) && !slices.Contains(setup.Set, change) })
-		if more := models.Combine(setup, r.Cure); r.Action.IsZero() && !contradicts && t.Configuration(more.Set) != "" {
+		list = append(list, r.Cure)
+	}
+	for _, c := range causes {
+		if !c.figure.IsLoss() || c.isGeneral || slices.ContainsFunc(list, c.isAddressedBy) {
+			continue
+		}
+		own := c.selectMitigations(t.Candidates)
+		if i := slices.IndexFunc(own, func(m models.Cure) bool { return len(t.reduce(m).Set) > 0 }); i >= 0 && rank(own[i]) == 0 && !migration.IsPlan(own[i]) {
+			list = append(list, t.reduce(own[i]))
+		}
+	}
+
+	for _, m := range list {
+		contradicts := slices.ContainsFunc(m.Set, func(change string) bool { return changes(setup, keyOf(change)) && !slices.Contains(setup.Set, change) })
+		if more := models.Combine(setup, m); m.Action.IsZero() && !contradicts && t.Configuration(more.Set) != "" {
 			setup = more
 		}
 	}
@@ -39,7 +55,12 @@ func (t *table) complete(m models.Cure) models.Cure {
 		both.Against, both.Needs = m.Against, m.Needs
 		m = both
 	}
-	return t.reduce(m)
+
+	m = t.reduce(m)
+	if m.RaisesLimit {
+		m.TradeOff = i18n.Join([]i18n.Text{i18n.T("it only raises a limit, which a longer fault reaches too"), m.TradeOff}, "; ")
+	}
+	return m
 }
 
 // reduce drops the changes that are in force already. None is left if the scenario does not admit them.

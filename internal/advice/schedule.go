@@ -16,7 +16,10 @@ import (
 func EvadesSchedule(sc *scenarios.Scenario, sys, changed *scenarios.System, set []string) bool {
 	// A reassignment sets the replicas, so another replication factor would only change what it moves.
 	reassigns := slices.ContainsFunc(sc.OperationsOf(sys.Name), func(o faults.Operation) bool { return o.Do == "reassign" })
-	return (reassigns && changes(models.Cure{Set: set}, "topic.replication.factor")) || sparesServers(sc, sys, changed)
+	// A server that moves to a new zone is on neither side of a cut.
+	cuts := slices.ContainsFunc(sc.FaultsOf(sys.Name), func(f faults.Spec) bool { return len(f.Between)+len(f.Groups) > 0 })
+	m := models.Cure{Set: set}
+	return (reassigns && changes(m, "topic.replication.factor")) || (cuts && changes(m, "zones")) || sparesServers(sc, sys, changed)
 }
 
 // KeepsBrokers reports whether the schedule of a system rules out further brokers.

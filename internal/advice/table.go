@@ -28,8 +28,9 @@ const (
 
 // Subject is a finished run and the means to repeat it. A set has changes as in models.Cure.
 type Subject struct {
-	// Result has the figures of its other seeds, on which each change is rerun too.
+	// Others has its other valid seeds, on which each change is rerun too.
 	Result *result.Result
+	Others []*result.Result
 	// Candidates are in order of preference. Recommended has the parts of the broker's recommended setup.
 	Candidates, Recommended []models.Cure
 	// KeepsBrokers is what the function of that name says of the scenario.
@@ -63,8 +64,8 @@ type table struct {
 // other rows of the table. A full table has every candidate that helps, whatever cause it is meant for.
 func Tabulate(subject Subject, full bool) (helpful, rejected []result.Advice) {
 	t := &table{Subject: subject, tried: []string{subject.Configuration(nil)}}
-	t.unchanged = t.newRow(models.Cure{}, t.Result.WithOtherSeeds())
-	causes := listCauses(t.Result)
+	t.unchanged = t.newRow(models.Cure{}, append([]*result.Result{t.Result}, t.Others...))
+	causes := listCauses(t.unchanged.runs)
 	for _, c := range causes {
 		if !slices.Contains(t.figures, c.figure) {
 			t.figures = append(t.figures, c.figure)
@@ -76,16 +77,21 @@ func Tabulate(subject Subject, full bool) (helpful, rejected []result.Advice) {
 
 	recommended := t.recommend()
 	if full {
-		t.tryAll()
+		t.tryAll(causes)
 	} else {
 		t.tryCauses(causes, recommended)
 	}
 	slices.SortStableFunc(t.helpful, func(a, b row) int { return rank(a.Cure) - rank(b.Cure) })
-	t.try(t.addHelpful(recommended), t.figures, append([]row{t.unchanged}, t.helpful...))
+	t.try(t.addMitigations(recommended, causes), t.figures, append([]row{t.unchanged}, t.helpful...))
 	if len(t.helpful)+len(t.rejected) == 0 {
 		t.showInVain(recommended)
 	}
 
+	// The first row is the one that the web UI and "Try the fix" apply, so it has to address the worst figure.
+	findWorstHelped := func(r row) int {
+		return slices.IndexFunc(t.figures, func(f impact.Figure) bool { return f.Improves(t.unchanged.worst, r.worst) })
+	}
+	slices.SortStableFunc(t.helpful, func(a, b row) int { return findWorstHelped(a) - findWorstHelped(b) })
 	for _, r := range t.helpful {
 		helpful = append(helpful, t.listEffects(r)...)
 	}
@@ -110,7 +116,7 @@ func (t *table) tryCauses(causes []cause, recommended models.Cure) {
 		if hasRow {
 			continue
 		}
-		for _, m := range c.selectMitigations(t.Candidates, t.Result) {
+		for _, m := range c.selectMitigations(t.Candidates) {
 			if len(t.helpful) == maxRows-1 || len(t.tried) > maxTries {
 				return
 			}
@@ -122,11 +128,11 @@ func (t *table) tryCauses(causes []cause, recommended models.Cure) {
 }
 
 // tryAll adds a row for each candidate that helps.
-func (t *table) tryAll() {
-	for _, f := range t.figures {
+func (t *table) tryAll(causes []cause) {
+	for _, c := range causes {
 		for _, m := range t.Candidates {
-			if isAgainst(m, f) && ShowsCause(t.Result, m) {
-				t.tryAgainst(m, f)
+			if c.isGeneral && isAgainst(m, c.figure) && ShowsCause(c.run, m) {
+				t.tryAgainst(m, c.figure)
 			}
 		}
 	}
@@ -257,16 +263,14 @@ func (t *table) describe(r row) result.Advice {
 	if a.Plan != nil {
 		a.Action = cmp.Or(a.Action, migration.Word(t.Result.Config.Set["version"], r.Cure))
 	}
-	if r.RaisesLimit {
-		a.TradeOff = i18n.Join([]i18n.Text{i18n.T("it only raises a limit, which a longer fault reaches too"), a.TradeOff}, "; ")
-	}
 	for _, change := range r.Set {
 		a.Set = append(a.Set, models.ChangePath(t.Result.System, change))
 	}
 	for _, run := range r.runs {
 		a.Seeds = append(a.Seeds, run.Seed)
-		a.Stuck = a.Stuck || run.Stuck != ""
 	}
+	isStuck := func(run *result.Result) bool { return run.Stuck != "" }
+	a.Stuck = slices.ContainsFunc(r.runs, isStuck) && !slices.ContainsFunc(t.unchanged.runs, isStuck)
 
 	// The table has no column for a lower throughput, unless it comes from failed sends.
 	before, after := t.Result.Metrics, r.runs[0].Metrics
@@ -288,11 +292,17 @@ func (t *table) listEffects(r row) (list []result.Advice) {
 			continue
 		}
 
+		shown := 0 // the run that stands for the figure
+		if f.Measure(t.Result) == 0 {
+			shown = slices.Index(t.unchanged.runs, f.FindWorst(t.unchanged.runs))
+		}
+
 		a := common
 		a.For = f.Target()
-		a.Before, a.After = f.Measure(t.Result), f.Measure(r.runs[0])
+		a.Seeds = slices.Concat(common.Seeds[shown:], common.Seeds[:shown])
+		a.Before, a.After = f.Measure(t.unchanged.runs[shown]), f.Measure(r.runs[shown])
 		a.Worst = f.Measure(f.FindWorst(r.runs))
-		if in := impact.FindLongest(t.Result, f.Side, f.Kind); in != nil {
+		if in := impact.FindLongest(t.unchanged.runs[shown], f.Side, f.Kind); in != nil {
 			a.Open = in.Open
 		}
 		list = append(list, a)

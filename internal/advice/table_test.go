@@ -39,10 +39,9 @@ func against(set ...string) models.Cure {
 // subjectOf returns a run on two seeds whose causes name some settings. Its reruns have the outcome of their changes, or else its own.
 func subjectOf(own outcome, settings string, outcomes map[string]outcome) Subject {
 	r := own.result(1, strings.Fields(settings)...)
-	other := own.result(2)
-	r.Spread = &result.SeedSpread{Runs: []result.SeedRun{{Seed: 2, Verdict: result.Pass, Metrics: other.Metrics, Incidents: other.Incidents, Harms: other.Harms}}}
 	return Subject{
 		Result: r,
+		Others: []*result.Result{own.result(2)},
 		Configuration: func(set []string) string {
 			if slices.Contains(set, "refused=1") {
 				return ""
@@ -97,8 +96,8 @@ func TestTheRowsOfATable(t *testing.T) {
 		"a table has three changes at most": {
 			own: outcome{lost: 90}, named: "a b c", candidates: []models.Cure{against("a=1"), against("b=1"), against("c=1")},
 			recommended: []models.Cure{against("r=1")},
-			outcomes:    map[string]outcome{"a=1": {lost: 60}, "b=1": {lost: 60}, "c=1": {lost: 60}, "r=1 a=1 b=1": {}},
-			want:        []string{"a=1", "b=1", "r=1 a=1 b=1"}, wantFull: []string{"a=1", "b=1", "c=1"},
+			outcomes:    map[string]outcome{"a=1": {lost: 60}, "b=1": {lost: 60}, "c=1": {lost: 60}, "r=1 a=1 b=1 c=1": {}},
+			want:        []string{"a=1", "b=1", "r=1 a=1 b=1 c=1"}, wantFull: []string{"a=1", "b=1", "c=1", "r=1 a=1 b=1 c=1"},
 		},
 		"a recommended setup that adds nothing is left out": {
 			own: outcome{down: 30}, named: "a", candidates: []models.Cure{against("a=1")}, recommended: []models.Cure{against("r=1")},
@@ -129,7 +128,23 @@ func TestTheRowsOfATable(t *testing.T) {
 			outcomes: map[string]outcome{"a=1": {skipped: 1}, "a=2": {down: 20}},
 			want:     []string{"a=2", "-a=1"},
 		},
-		"nor is another kind of loss": {
+		"nor is one that raises a loss": {
+			own: outcome{down: 30, lost: 1500}, named: "a", candidates: []models.Cure{against("a=1")},
+			outcomes: map[string]outcome{"a=1": {lost: 2345}},
+			want:     []string{"-a=1"},
+		},
+		"the row that ends the loss comes first": {
+			own: outcome{down: 30, lost: 137}, named: "a", candidates: []models.Cure{models.Mitigation(models.AgainstWrites, "cost", "a=1")},
+			recommended: []models.Cure{against("r=1")},
+			outcomes:    map[string]outcome{"a=1": {down: 5, lost: 137}, "r=1 a=1": {down: 5}},
+			want:        []string{"r=1 a=1", "a=1"},
+		},
+		"a fix that helps only beside another is in the last row": {
+			own: outcome{lost: 400}, named: "a b", candidates: []models.Cure{against("a=1"), against("b=1")},
+			outcomes: map[string]outcome{"b=1": {lost: 200}, "b=1 a=1": {}},
+			want:     []string{"b=1", "b=1 a=1"},
+		},
+		"another kind of loss is no fix": {
 			own: outcome{lost: 500}, named: "a", candidates: []models.Cure{against("a=1")},
 			outcomes: map[string]outcome{"a=1": {skipped: 3}},
 			want:     []string{"-a=1"},
@@ -199,4 +214,12 @@ func TestAShorterDetectorMustNotMakeAPauseLoseMessages(t *testing.T) {
 		s.LosesInPause = func(set []string, _ sim.Time) bool { return slices.Contains(c.losing, strings.Join(set, " ")) }
 		require.Equal(t, c.want, rowsOf(s, false), name)
 	}
+}
+
+func TestTheFiguresOfALossAreThoseOfASeedThatHasIt(t *testing.T) {
+	s := subjectOf(outcome{}, "", map[string]outcome{"a=1": {}})
+	s.Others, s.Candidates = []*result.Result{outcome{lost: 104}.result(2, "a")}, []models.Cure{against("a=1")}
+	helpful, _ := Tabulate(s, false)
+	require.Equal(t, result.Int(104), helpful[0].Before)
+	require.Equal(t, []uint64{2, 1}, helpful[0].Seeds)
 }

@@ -64,7 +64,7 @@ export function endingButtons() {
     const slot = make('span', {className: 'fix'}, make('small', {textContent: say('Looking for a fix for %s …', worst.title)}));
     page.advice ??= adviceFor(worst);
     page.advice.then(
-      advice => slot.replaceChildren(...(advice ? fixOf(worst, advice) : [make('small', {textContent: say('The changes that mqsim reran do not help %s.', worst.title)})])),
+      advice => slot.replaceChildren(...(advice ? fixOf(worst, advice) : [make('small', {textContent: say('mqsim has no fix to offer for %s.', worst.title)})])),
       () => slot.remove(),
     );
     out.push(slot);

@@ -46,17 +46,22 @@ func (f Figure) Improves(without, with result.WorstSeed) bool {
 	return isShorter(after.Longest(), before.Longest())
 }
 
-// isShorter reports whether a period has ended, and is clearly shorter than another: by a fifth, and by a second.
+// isShorter reports whether a period has ended, and another has not or is clearly longer: by a fifth, and by a second.
 func isShorter(after, before result.Extent) bool {
-	return !after.Open && IsClearlyLess(after.Length, before.Length) && after.Length+result.Int(1) <= before.Length
+	isLess := IsClearlyLess(after.Length, before.Length) && after.Length+result.Int(1) <= before.Length
+	return !after.Open && (before.Open || isLess)
 }
 
-// AddsLoss reports whether a change brings a kind of loss that no seed had, or doubles one. Messages that are lost only
-// after delivery are no new loss in the place of messages that never arrived.
+// AddsLoss reports whether a change brings a kind of loss that no seed had, or clearly raises one. Messages that are lost only
+// after delivery are no new kind in the place of messages that never arrived.
 func AddsLoss(without, with result.WorstSeed) bool {
 	missedMessages := slices.ContainsFunc(figures, func(f Figure) bool { return f.Rank == RankLoss && without.Harms[f.Key()] > 0 })
 	return slices.ContainsFunc(figures, func(f Figure) bool {
-		counts := f.Rank == RankLoss || (f.IsLoss() && !missedMessages)
-		return counts && with.Harms[f.Key()] > 2*without.Harms[f.Key()]
+		before, after := without.Harms[f.Key()], with.Harms[f.Key()]
+		if !f.IsLoss() || (f.Rank == RankErased && before == 0 && missedMessages) {
+			return false
+		}
+		chance := min(before, result.Int(fewMessages)) // any change of timing moves a few messages
+		return IsClearlyLess(before, after) && after > before+chance
 	})
 }

@@ -75,11 +75,6 @@ func (f Figure) IsLoss() bool { return f.Harm != "" && f.Rank <= RankErased }
 // Target is the name under which advice measures the harm. Erased messages have no metric, so it is their kind.
 func (f Figure) Target() string { return cmp.Or(f.Metric, string(f.Harm)) }
 
-// ListLosses returns the kinds of loss of a run.
-func ListLosses(r *result.Result) []Figure {
-	return slices.DeleteFunc(slices.Clone(figures), func(f Figure) bool { return !f.IsLoss() || f.Measure(r) == 0 })
-}
-
 // BriefStop is the downtime of a second or two that any failover has. It needs no fix.
 const BriefStop result.Number = 3_000_000 // 3 s
 

@@ -92,8 +92,8 @@ type finding struct {
 }
 
 // ListFindings returns what the explanation of a run and its other seeds accounts for, each with a run that has its causes.
-func ListFindings(r *result.Result) (list []impact.Finding) {
-	sys := System{Chosen: r, Runs: r.WithOtherSeeds()}
+func ListFindings(chosen *result.Result, runs []*result.Result) (list []impact.Finding) {
+	sys := System{Chosen: chosen, Runs: runs}
 	for _, f := range sys.listFindings() {
 		list = append(list, f.Finding)
 	}
