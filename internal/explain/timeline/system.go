@@ -179,8 +179,10 @@ func (s *system) noteIdle(section models.Section, name string) (note i18n.Text) 
 		return i18n.T("no effect in this mode")
 	case name == "brokerRole" && s.run.Settings.Int(models.Topology, "slaves") == 0:
 		return i18n.T("there is no slave")
+	case name == "inSyncReplicas" && s.hasFixedRoles() && s.value(section, "brokerRole") == "ASYNC_MASTER":
+		return i18n.T("no effect with ASYNC_MASTER")
 	case name == "min.insync.replicas" && s.value(section, name) != "1" && !s.run.External && !slices.Contains(s.values(models.ProducerSection, "acks"), "all"):
-		return i18n.T("only acks=all waits for them")
+		return i18n.T("writes wait for them only with acks=all")
 	}
 	return note
 }

@@ -89,12 +89,13 @@ func TestSetupMarksWhatItsSettingsDoNotSay(t *testing.T) {
 		`kafka: {version: "4.1", topic: {replication.factor: 3}}`:                       "replication factor 3, acks",
 		`kafka: {version: "4.1", broker: {default.replication.factor: 3}}`:              "replication factor 3, acks",
 		`kafka: {version: "4.1", assignment: [[1, 2, 3]]}`:                              "replication factor 3, acks",
-		`kafka: {version: "4.1", topic: {min.insync.replicas: 2}, producer: {acks: 1}}`: "min.insync.replicas=2 (only acks=all waits for them)",
+		`kafka: {version: "4.1", topic: {min.insync.replicas: 2}, producer: {acks: 1}}`: "min.insync.replicas=2 (writes wait for them only with acks=all)",
 
 		`kafka: {version: "3.9", coordination: kraft, broker: {zookeeper.session.timeout.ms: 6000}}`: "6000 (no effect in this mode)",
 
 		`rocketmq: {version: "5.3", broker: {brokerRole: SYNC_MASTER}}`:                "SYNC_MASTER that waits for no slave",
 		`rocketmq: {version: "5.3", mode: dledger, broker: {brokerRole: SYNC_MASTER}}`: "SYNC_MASTER (no effect in this mode)",
+		`rocketmq: {version: "5.3", broker: {inSyncReplicas: 2}}`:                      "inSyncReplicas=2 (no effect with ASYNC_MASTER)",
 		`rocketmq: {version: "4.9", slaves: 0, broker: {brokerRole: SYNC_MASTER}}`:     "SYNC_MASTER (there is no slave)",
 	} {
 		setup, _ := describeSystem(view(t, system))
