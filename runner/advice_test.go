@@ -42,7 +42,8 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 	const deadLetters = ` streams[0].queue.x-dead-letter-exchange="" streams[0].queue.x-dead-letter-routing-key=dead-letters-0 ` +
 		"streams[1]={name: dead-letters, partitions: 1, consumers: [{group: dead-letters}]}"
 	const fastClients = " broker.heartbeat=10 producer.interrupt_blocked_publish=true"
-	const fastPolls = "producer.pollNameServerInterval=5000 consumer.pollNameServerInterval=5000"
+	const controllerMode = "mode=controller broker.allAckInSyncStateSet=true version=5.3 producer.requireSendOK=true " +
+		"producer.pollNameServerInterval=5000 consumer.pollNameServerInterval=5000"
 	for name, want := range map[string]string{
 		"advice-zero-wait":                   "failed_sends: producer.sendMsgTimeout=10000",                         // a second broker group would not help
 		"price-of-nothing":                   "write_downtime: brokerGroups=2 producer.sendLatencyFaultEnable=true", // else half of the sends still fail
@@ -98,7 +99,7 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 		"paused-transaction":                 "failed_sends: producer.transaction.timeout.ms=60000",
 		"reads-at-the-cost-of-writes":        "",
 		"idempotence-with-a-pause":           "reordered: producer.enable.idempotence=true",
-		"consumers-and-prefetch":             "read_lagging: streams[0].consumers[0].count=2 consumer.prefetch=20",
+		"consumers-and-prefetch":             "read_lagging: streams[0].consumers[0].count=2",
 		"session-and-heartbeat":              "read_downtime: consumer.session.timeout.ms=10000 consumer.heartbeat.interval.ms=3000",
 		"transaction-checks":                 "lost: broker.transactionCheckMax=30",
 		"reads-below-min-isr":                "read_downtime: topic.min.insync.replicas=2",
@@ -122,12 +123,12 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 		"consumers-for-failures":           "read_degraded: streams[0].consumers[0].count=21",
 		"wait-moves-to-the-producer":       "",
 		"disk-limit-far-too-high":          "write_downtime: broker.disk_free_limit=16GB",
-		"orderly-needs-a-failover":         "write_downtime: mode=controller broker.allAckInSyncStateSet=true version=5.3 producer.requireSendOK=true " + fastPolls,
+		"orderly-needs-a-failover":         "write_downtime: " + controllerMode,
 		"stalled-disk-without-slaves":      "write_downtime: producer.sendLatencyFaultEnable=true",
 		"frozen-slave":                     "read_downtime: broker.haMaxTimeSlaveNotCatchup=5000 broker.haHousekeepingInterval=10000",
 		"gain-within-the-noise":            "",
 		"mixed-queue-types":                "lost: queue.x-queue-type=quorum" + fastClients, // the fault names its node, so none is added
-		"dledger-skips-before-5-2":         "skipped: " + fastPolls + " mode=controller broker.allAckInSyncStateSet=true producer.requireSendOK=true version=5.3",
+		"dledger-skips-before-5-2":         "skipped: " + controllerMode,
 		"split-brain-before-quorum-queues": "lost: broker.cluster_partition_handling=pause_minority",
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -179,7 +180,7 @@ func TestADLedgerGroupThatSkipsMessagesGetsAPlanForItsOutage(t *testing.T) {
 	require.Empty(t, problems)
 
 	r := run(t, Options{Scenarios: []*scenarios.Scenario{sc}, Seeds: []uint64{1}, OtherSeeds: 9, Advice: SomeAdvice}).Results[0]
-	require.Regexp(t, `_downtime: producer.pollNameServerInterval=5000 .* mode=controller`, listFirstFix(r))
+	require.Regexp(t, `_downtime: mode=controller .* producer.pollNameServerInterval=5000`, listFirstFix(r))
 }
 
 // A system's setting given with --set replaces those of its streams, and only the outcome of several must be valid.

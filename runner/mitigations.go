@@ -26,7 +26,8 @@ func Mitigations(sc *scenarios.Scenario, sys *scenarios.System) ([]models.Cure, 
 func listSafest(c models.Curer) (list []models.Cure) {
 	for _, m := range c.Harden() {
 		m.Against = []string{"lost", "skipped"}
-		list = append(list, m.For("lost", "skipped", "discarded").Last())
+		list = append(list, m.Last())
 	}
+	list[0] = list[0].For("lost", "skipped", "discarded") // a report has the recommended setup in place of the migration
 	return list
 }

@@ -18,6 +18,7 @@ func (t *table) recommend() (setup models.Cure) {
 			setup = more
 		}
 	}
+	setup.Against = models.AgainstFailure
 	return t.reduce(setup)
 }
 
@@ -44,6 +45,7 @@ func (t *table) addMitigations(setup models.Cure, causes []cause) models.Cure {
 			setup = more
 		}
 	}
+	setup.Against = models.AgainstFailure
 	return setup
 }
 

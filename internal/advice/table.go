@@ -13,6 +13,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/advice/migration"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
@@ -48,6 +49,8 @@ type row struct {
 	models.Cure
 	runs  []*result.Result
 	worst result.WorstSeed
+	// credited is worst without the fall of a loss that the change is not meant for. Any change of timing can move a loss.
+	credited result.WorstSeed
 }
 
 // table holds the state of one call of Tabulate.
@@ -63,7 +66,7 @@ type table struct {
 // Tabulate reruns the changes for the problems of a run. It returns the effects of those that help, and apart from them the
 // other rows of the table. A full table has every candidate that helps, whatever cause it is meant for.
 func Tabulate(subject Subject, full bool) (helpful, rejected []result.Advice) {
-	t := &table{Subject: subject, tried: []string{subject.Configuration(nil)}}
+	t := &table{Subject: subject}
 	t.unchanged = t.newRow(models.Cure{}, append([]*result.Result{t.Result}, t.Others...))
 	causes := listCauses(t.unchanged.runs)
 	for _, c := range causes {
@@ -87,12 +90,11 @@ func Tabulate(subject Subject, full bool) (helpful, rejected []result.Advice) {
 		t.showInVain(recommended)
 	}
 
-	// The first row is the one that the web UI and "Try the fix" apply, so it has to address the worst figure.
-	findWorstHelped := func(r row) int {
-		return slices.IndexFunc(t.figures, func(f impact.Figure) bool { return f.Improves(t.unchanged.worst, r.worst) })
-	}
-	slices.SortStableFunc(t.helpful, func(a, b row) int { return findWorstHelped(a) - findWorstHelped(b) })
-	for _, r := range t.helpful {
+	// The first row is the one that the web UI and "Try the fix" apply, so those that lower a loss come first.
+	losses := sliceutil.Filter(t.figures, impact.Figure.IsLoss)
+	first := sliceutil.Filter(t.helpful, func(r row) bool { return r.beats(t.unchanged, losses) })
+	rest := sliceutil.Filter(t.helpful, func(r row) bool { return !r.beats(t.unchanged, losses) })
+	for _, r := range append(first, rest...) {
 		helpful = append(helpful, t.listEffects(r)...)
 	}
 	for i, r := range t.rejected {
@@ -104,20 +106,28 @@ func Tabulate(subject Subject, full bool) (helpful, rejected []result.Advice) {
 }
 
 func (t *table) newRow(m models.Cure, runs []*result.Result) row {
-	return row{m, runs, impact.MeasureWorstSeed(t.Result, runs)}
+	r := row{Cure: m, runs: runs, worst: impact.MeasureWorstSeed(t.Result, runs)}
+	r.credited = r.worst
+	r.credited.Harms = maps.Clone(r.worst.Harms)
+	for _, f := range t.figures {
+		if f.IsLoss() && !isAgainst(m, f) {
+			r.credited.Harms[f.Key()] = max(r.worst.Harms[f.Key()], t.unchanged.worst.Harms[f.Key()])
+		}
+	}
+	return r
 }
 
 // tryCauses adds a row for each cause that has a mitigation which helps.
 func (t *table) tryCauses(causes []cause, recommended models.Cure) {
 	for _, c := range causes {
 		hasRow := slices.ContainsFunc(t.helpful, func(r row) bool {
-			return c.isAddressedBy(r.Cure) || (c.isGeneral && c.figure.Improves(t.unchanged.worst, r.worst))
+			return c.isAddressedBy(r.Cure) || (c.isGeneral && r.improves(t.unchanged, c.figure))
 		})
 		if hasRow {
 			continue
 		}
 		for _, m := range c.selectMitigations(t.Candidates) {
-			if len(t.helpful) == maxRows-1 || len(t.tried) > maxTries {
+			if len(t.helpful) == maxRows-1 || len(t.tried) == maxTries {
 				return
 			}
 			if !sharesMigration(m, recommended) && t.tryAgainst(m, c.figure) {
@@ -154,16 +164,17 @@ func (t *table) tryAgainst(m models.Cure, f impact.Figure) bool {
 // It reports whether the change is among the helpful ones.
 func (t *table) try(m models.Cure, figures []impact.Figure, rivals []row) bool {
 	configuration := t.Configuration(m.Set)
-	if configuration == "" || slices.Contains(t.tried, configuration) {
+	hasRow := slices.ContainsFunc(slices.Concat([]row{t.unchanged}, t.helpful, t.rejected), func(r row) bool { return t.Configuration(r.Set) == configuration })
+	if configuration == "" || hasRow {
 		return false
 	}
-	t.tried = append(t.tried, configuration)
+	t.tried = sliceutil.AppendNew(t.tried, configuration)
 
 	// The worst of all seeds can improve only if each seed does, so one run mostly shows that the others are not needed.
 	last := rivals[len(rivals)-1]
 	improvesWorstSeed := func(f impact.Figure) bool {
 		runs := t.Run(m.Set, f.FindWorst(last.runs).Seed)
-		return runs != nil && f.Improves(last.worst, t.newRow(m, runs).worst)
+		return runs != nil && t.newRow(m, runs).improves(last, f)
 	}
 	if !slices.ContainsFunc(figures, improvesWorstSeed) {
 		return false
@@ -184,9 +195,12 @@ func (t *table) try(m models.Cure, figures []impact.Figure, rivals []row) bool {
 	return ok
 }
 
-// beats reports whether a row has clearly less of one of some figures than another row.
+// improves reports whether a row has clearly less of a figure than another.
+func (r row) improves(other row, f impact.Figure) bool { return f.Improves(other.credited, r.credited) }
+
+// beats reports whether a row improves on another in one of some figures.
 func (r row) beats(other row, figures []impact.Figure) bool {
-	return slices.ContainsFunc(figures, func(f impact.Figure) bool { return f.Improves(other.worst, r.worst) })
+	return slices.ContainsFunc(figures, func(f impact.Figure) bool { return r.improves(other, f) })
 }
 
 // addsLoss reports whether a row brings a new loss. Skipping the messages that a consumer could never process is none.
@@ -288,7 +302,7 @@ func (t *table) listEffects(r row) (list []result.Advice) {
 	}
 	for _, f := range t.figures {
 		isListed := slices.ContainsFunc(list, func(a result.Advice) bool { return a.For == f.Target() })
-		if isListed || !f.Improves(t.unchanged.worst, r.worst) {
+		if isListed || !r.improves(t.unchanged, f) {
 			continue
 		}
 

@@ -24,7 +24,7 @@ const (
 
 	onePolicy i18n.Msg = "Only one policy applies to a queue, so add this to its current policy, if it has one." // policies.md
 	// quorum-queues.md
-	costOfQuorumSince4 i18n.Msg = "each message goes to disk on a majority of nodes, and is dropped after 20 deliveries unless the queue has a dead letter exchange; " +
+	costOfQuorumSince4 i18n.Msg = "each message goes to disk on a majority, and is dropped after 20 deliveries; a dead letter exchange keeps such messages; " +
 		"global QoS and some queue arguments are not supported"
 )
 
