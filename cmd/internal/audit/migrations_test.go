@@ -57,7 +57,7 @@ func TestASettingIsAFixAndAMigrationIsAPlan(t *testing.T) {
 			text := printInOneLine(t, cluster, false)
 			require.Regexp(t, c.must, text)
 			require.NotRegexp(t, c.mustNot, regexp.MustCompile(`Settings .*? Result`).ReplaceAllString(text, ""))
-			require.Equal(t, 1, strings.Count(text, "migrating can stop service"))
+			require.Equal(t, 1, strings.Count(text, "its steps can cause downtime or loss"))
 			require.Contains(t, text, "Settings "+c.setting)
 
 			advised := strings.Count(text, " Fix ") + strings.Count(text, " Migration ")

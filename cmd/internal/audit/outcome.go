@@ -199,7 +199,7 @@ func (p *plan) measure(f *failure, r *result.Result, seconds int) outcome {
 	}
 	if f.timing == usual {
 		p.measureOutages(&o, f, r, result.Int(int64(seconds)))
-		o.measureDowntime(r, result.Int(int64(seconds-failsAt)))
+		o.measureDowntime(r)
 	}
 	p.measureObjections(&o, f, r)
 	return o
@@ -241,12 +241,13 @@ func (p *plan) measureOutages(o *outcome, f *failure, r *result.Result, end resu
 
 // measureDowntime takes the downtime that a report gives for a run. One that lasts as long as the failure becomes Never, because
 // its length tells only when the audit repairs it.
-func (o *outcome) measureDowntime(r *result.Result, length result.Number) {
+func (o *outcome) measureDowntime(r *result.Result) {
 	o.downtime = measures.MeasureSides(r)
+	isIdleThroughout := false
 	if o.worst(writes).IsNever() {
+		isIdleThroughout = o.downtime.Reads >= o.downtime.Writes-recovery
 		o.downtime.Writes = result.Never
 	}
-	isIdleThroughout := o.downtime.Writes.IsNever() && o.downtime.Reads >= length-recovery
 	if o.worst(reads, joins).IsNever() || isIdleThroughout {
 		o.downtime.Reads = result.Never
 	}
