@@ -122,7 +122,7 @@ func TestFindings(t *testing.T) {
 				"A master loses its disk -> brokerRole=SYNC_MASTER, inSyncReplicas=2, " + onlySendOK, "A master loses power -> flushDiskType=SYNC_FLUSH",
 				"A master crashes -> ", // in controller mode, a power loss would make a group skip a message
 				"Rolling restart -> pollNameServerInterval=5000 in the producers, pollNameServerInterval=5000 in the consumers",
-				"A master freezes -> ", "A master is partitioned -> ", "Rolling restart -> ",
+				"Rolling restart -> 2 slaves per master", "A master freezes -> ", "A master is partitioned -> ",
 			},
 			slow: true,
 		},

@@ -133,7 +133,7 @@ func TestThousandsWithoutFlawPass(t *testing.T) {
 		p.opt.Rate = 5 // at a higher one, RabbitMQ's publishers block on a dead connection
 		require.Len(t, p.kinds, 1)
 		require.Len(t, slices.Concat(p.kinds[0].labels, p.kinds[0].safer), 5000)
-		require.False(t, fails(t, audited(t, p, 0), "loss,outage=60s,uncertain"))
+		require.False(t, fails(t, audited(t, p, 0), "loss,outage=90s,uncertain")) // a rack has two brokers, and each costs a request timeout
 	}
 }
 
