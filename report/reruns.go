@@ -8,6 +8,7 @@ import (
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/internal/base/shell"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/result"
@@ -62,14 +63,14 @@ func (t *table) composeReruns(r *result.Result) *rerunTable {
 	if hasWorstSeeds(list[0]) {
 		add(t.say("nothing changes"), list[0].Without, nil)
 	}
-	for _, a := range list {
+	for i, a := range list {
 		if hasWorstSeeds(a) {
-			add(t.wordChange(r, a), a.With, t.wordConditions(a))
+			add(t.wordChange(r, a), a.With, t.wordConditions(a, list[:i]))
 			continue
 		}
 		gain := t.say(colon, a.For, valueText(a.For, a.Before)+t.st.arrow+valueText(a.For, max(a.After, a.Worst)))
 		cells := append([]string{t.say(brackets, t.wordChange(r, a), gain)}, slices.Repeat([]string{"-"}, len(reruns.Titles)-1)...)
-		reruns.Rows = append(reruns.Rows, rerunRow{cells, t.wordConditions(a)})
+		reruns.Rows = append(reruns.Rows, rerunRow{cells, t.wordConditions(a, list[:i])})
 	}
 	return reruns
 }
@@ -152,9 +153,8 @@ func (l language) wordChange(r *result.Result, a result.Advice) string {
 	return l.in(spelling.Describe(r.Config.Set["version"], changes))
 }
 
-// wordConditions returns what stands below a row: why it is no fix, or else its cost. Of a migration, the default report has
-// only the first trade-off, which is that of the main change. -v adds the details.
-func (t *table) wordConditions(a result.Advice) (lines []string) {
+// wordConditions returns what stands below a row: why it is no fix, or else its cost. -v adds the details.
+func (t *table) wordConditions(a result.Advice, above []result.Advice) (lines []string) {
 	switch {
 	case a.For == "" && impact.AddsLoss(a.Without, a.With):
 		return []string{t.say("Not recommended: it brings a new or larger loss.")}
@@ -174,14 +174,11 @@ func (t *table) wordConditions(a result.Advice) (lines []string) {
 			costs = append(costs, t.say(labelThroughput)+" "+valueText(c.Metric, c.Before)+t.st.arrow+valueText(c.Metric, c.After))
 		}
 	}
-	tradeOff := t.in(a.TradeOff)
-	if end := strings.IndexAny(tradeOff, ";；"); end >= 0 && a.Plan != nil && !t.o.detailed() {
-		tradeOff = tradeOff[:end]
-	}
+	cost := t.join(semicolon, append(costs, t.selectTradeOffs(a, above)...)...)
 	if !a.Note.IsZero() && a.Plan == nil && !t.o.Verbose { // a migration has the report's caveat
-		tradeOff = t.join(brackets, tradeOff, t.say("-v has a note"))
+		cost = t.join(brackets, cost, t.say("-v has a note"))
 	}
-	if cost := t.join(semicolon, append(costs, tradeOff)...); cost != "" {
+	if cost != "" {
 		lines = append(lines, t.say("%s: %s.", labelCost, cost))
 	}
 
@@ -189,6 +186,28 @@ func (t *table) wordConditions(a result.Advice) (lines []string) {
 		lines = append(lines, t.wordDetails(a)...)
 	}
 	return lines
+}
+
+// selectTradeOffs returns those of a change that are printed. The default report has only the first of a migration, which is that
+// of its main change, and does not repeat those of the rows above.
+func (t *table) selectTradeOffs(a result.Advice, above []result.Advice) []string {
+	all := strings.Split(t.in(a.TradeOff), t.say(semicolon, "", ""))
+	switch {
+	case t.o.detailed() || a.TradeOff.IsZero():
+		return all
+	case a.Plan != nil:
+		return all[:1]
+	}
+
+	own := sliceutil.Filter(all, func(clause string) bool {
+		return !slices.ContainsFunc(above, func(other result.Advice) bool {
+			return other.Plan == nil && strings.Contains(t.in(other.TradeOff), clause)
+		})
+	})
+	if len(own) < len(all) {
+		return append(own, t.say("the costs above"))
+	}
+	return own
 }
 
 // wordDetails has the note of a change, the vendor's pages on a migration, and the flags that run it.

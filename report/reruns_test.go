@@ -55,6 +55,12 @@ func TestTheTableOfReruns(t *testing.T) {
 	}
 }
 
+func TestACostIsPrintedOnce(t *testing.T) {
+	r := withRerun(result.Advice{For: "lost", Without: harmed("lost", 9), TradeOff: result.Text{En: "it is slower"}})
+	r.Advice = append(r.Advice, result.Advice{For: "lost", Set: []string{"y=1"}, Without: harmed("lost", 9), TradeOff: result.Text{En: "it is larger; it is slower"}})
+	require.Contains(t, screenOf(t, r), "Cost: it is slower. y=1 0 0 0 s 0 s Cost: it is larger; the costs above.")
+}
+
 func TestEveryFormatHasTheRerunsOnce(t *testing.T) {
 	r := withRerun(result.Advice{For: "lost", Without: harmed("lost", 1300), With: harmed("lost", 85), TradeOff: result.Text{En: "a <b> cost", Zh: "某种代价"}})
 	r.Advice = append(r.Advice, r.Advice[0]) // the entry of a second metric
