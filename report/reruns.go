@@ -58,7 +58,11 @@ func (t *table) composeReruns(r *result.Result) *rerunTable {
 		for _, c := range columns {
 			cells = append(cells, i18n.Number(worst.Harms[c.Key()].Whole()))
 		}
-		reruns.Rows = append(reruns.Rows, rerunRow{append(cells, t.wordService(worst.Writes), t.wordService(worst.Reads)), below})
+		reads := t.wordService(worst.Reads)
+		if _, isMeasured := impact.MeasureService(r, result.ReadSide); !isMeasured && worst.Reads == (result.Service{}) { // no consumer ran
+			reads = "-"
+		}
+		reruns.Rows = append(reruns.Rows, rerunRow{append(cells, t.wordService(worst.Writes), reads), below})
 	}
 	if hasWorstSeeds(list[0]) {
 		add(t.say("nothing changes"), list[0].Without, nil)

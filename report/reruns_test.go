@@ -55,6 +55,12 @@ func TestTheTableOfReruns(t *testing.T) {
 	}
 }
 
+func TestReadsWithoutAConsumerHaveNoFigure(t *testing.T) {
+	r := withRerun(result.Advice{For: "lost", Without: harmed("lost", 9)})
+	delete(r.Metrics, "deliveries_stopped")
+	require.Contains(t, screenOf(t, r), "nothing changes 9 0 0 s - x=1 0 0 0 s -")
+}
+
 func TestACostIsPrintedOnce(t *testing.T) {
 	r := withRerun(result.Advice{For: "lost", Without: harmed("lost", 9), TradeOff: result.Text{En: "it is slower"}})
 	r.Advice = append(r.Advice, result.Advice{For: "lost", Set: []string{"y=1"}, Without: harmed("lost", 9), TradeOff: result.Text{En: "it is larger; it is slower"}})
