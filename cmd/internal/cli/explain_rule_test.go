@@ -7,7 +7,7 @@ import (
 )
 
 func TestExplainDescribesARule(t *testing.T) {
-	for lang, want := range map[string]string{"en": "the unresponsive leader, BROKER, to expire", "zh": "会话"} {
+	for lang, want := range map[string]string{"en": "BROKER, is unresponsive, but its ZooKeeper session", "zh": "会话"} {
 		text, _, ok := realEngine{}.Explain("kafka.leader-session", lang)
 		require.True(t, ok)
 		require.Contains(t, text, want)

@@ -21,7 +21,7 @@ func TestErrorsInChinese(t *testing.T) {
 	require.Equal(t, "mqsim: 未知选项：--sead（是否想写 --seed？）\n运行 'mqsim run --help' 查看可用选项\n", complaint(true, "run", "--sead", "3"))
 	require.Equal(t, "mqsim: unknown flag: --sead (did you mean --seed?)\nrun 'mqsim run --help' to list the flags\n", complaint(false, "run", "--sead", "3"))
 	require.Contains(t, complaint(false, "run", "--sead", "--lang", "zh"), "未知选项")
-	require.Contains(t, complaint(true, "run", "nosuch", "--lang=en"), "no scenario")
+	require.Contains(t, complaint(true, "run", "nosuch", "--lang=en"), "no built-in scenario")
 	wrong := complaint(true, "validate", "x.yaml")
 	require.Contains(t, wrong, "未知的键")
 	require.Contains(t, wrong, "| bogus: there is no fault here\n", "lines of a file stay as they are")

@@ -37,7 +37,7 @@ type tutorialClaim struct {
 // tutorialClaims has an entry for each mqsim command of the tutorial, in order.
 var tutorialClaims = []tutorialClaim{
 	{}, // new
-	{flags: []string{"--advice=off"}, prints: []string{`Kafka .*RocketMQ .*RabbitMQ .*Injected: kill primary`, `EXPECTATIONS \d+ met Details`}},
+	{flags: []string{"--advice=off"}, prints: []string{`Injected: kill primary.*Kafka .*RocketMQ .*RabbitMQ `, `EXPECTATIONS \d+ met Details`}},
 	{prints: []string{`orders.yaml: ok`}},
 	{
 		prints:  []string{`cover 10 seeds`, `went on acknowledging messages by itself`, `acks=all in the producers 0 `, `✗ kafka: problems == 0`},
