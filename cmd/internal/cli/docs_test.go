@@ -55,7 +55,7 @@ func TestShownReportIsTodays(t *testing.T) {
 		require.Contains(t, read(repo.Path("README"+suffix)), "`mqsim "+command+"`")
 
 		paragraphs := strings.Split(cell.print(t, strings.Fields(command+" --lang "+lang)...), "\n\n")
-		requireShown(t, repo.Path("README"+suffix), shownExcerpt, paragraphs[2]+"\n") // the first block, after the head and the table
+		requireShown(t, repo.Path("README"+suffix), shownExcerpt, strings.Join(paragraphs[2:4], "\n\n")+"\n") // the explanation and its reruns
 	}
 }
 
