@@ -189,6 +189,10 @@ type Message struct {
 	Partition int32 // -1: the library chooses
 	Key       int32 // -1: none; else one of N ordered keys
 	Size      uint32
+	// Movable says that Partition holds only for the first attempt, as if the library had chosen it.
+	Movable bool
+	// Mandatory asks RabbitMQ to return the message if it reaches no queue, whatever the producer's settings are.
+	Mandatory bool
 }
 
 // Outcome is what the application was told.

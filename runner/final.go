@@ -26,7 +26,7 @@ func (x *execution) sendFinal() {
 		f := x.driver.StartFinalSends()
 		x.awaitFinal(f)
 		for f.NeedsRepeat() && !x.stopped() {
-			x.w.K.Run(x.w.Now() + workload.FinalPause)
+			x.w.K.Run(x.w.Now() + f.Pause())
 			f.Repeat()
 			x.awaitFinal(f)
 		}
@@ -50,6 +50,17 @@ func (x *execution) awaitFinal(f *workload.FinalSends) {
 		}
 		x.cluster.Serve(func(_ int, _ int32, _ int64, body sim.Ref) {
 			if id, ok := x.w.Arena.BodyID(body); ok {
+				f.NoteRead(id)
+			}
+		})
+	}
+	if f.Arrived() {
+		return
+	}
+
+	for _, host := range x.cluster.Servers() { // a log can have records that no reader gets, and then only reads are down
+		x.cluster.Scan(host, func(body []byte) {
+			if id, ok := sim.BodyID(body); ok {
 				f.NoteRead(id)
 			}
 		})

@@ -28,7 +28,7 @@ func assertRecovery(t *testing.T, r *result.Result, recovered bool) {
 	name := fmt.Sprint(r.System, ", seed ", r.Seed)
 	writes, _ := impact.MeasureService(r, result.WriteSide)
 	assert.Equal(t, !recovered, slices.Contains(impact.ListKinds(r), impact.WritesUnrecovered), name)
-	assert.Equal(t, !recovered, writes.Down.Open || writes.Stopped.Open, name)
+	assert.True(t, recovered || writes.Down.Open, name)
 	if open := impact.FindOpen(r, result.WriteSide); open != nil {
 		require.NotEmpty(t, open.Reasons, name)
 		assert.NotEqual(t, "unknown", open.Reasons[0].Blocker, name)
@@ -120,6 +120,85 @@ streams: [{name: t, partitions: 3, producers: [{rate: [{from: 0s, rate: 10}, {fr
 faults: [{at: 8s, action: pause, selector: broker-2, duration: 15s}]`, settings))[0]
 		assertRecovery(t, r, true)
 	}
+}
+
+func runOne(t *testing.T, duration, system, stream, faults string) *result.Result {
+	return runText(t, fmt.Appendf(nil, `
+name: one
+duration: %s
+systems: {%s}
+streams: [{name: t, consumers: [{count: 1}], %s}]
+faults: [%s]
+expect: {all: [write_downtime < 100s, writes_stopped < 100s]}`, duration, system, stream, faults))[0]
+}
+
+const earlyLoad = "rate: [{from: 0s, rate: 5}, {from: 10s, rate: 0}]"
+
+// The NameServers drop the dead master some 100 s after the load has ended.
+func TestDowntimeThatOutlastsTheLoadIsALowerBound(t *testing.T) {
+	r := runOne(t, "40s", `rocketmq: {version: "5.3", brokerGroups: 2, slaves: 1}`, "producers: [{rate: 5, send: sync}]",
+		"{at: 10s, action: power-loss, selector: primary, permanent: true}")
+
+	assertRecovery(t, r, true)
+	assert.Zero(t, r.Metrics["writes_resumed"])
+	assert.Contains(t, summary.ComposeAlone(r).Heading.En, "writes were down for at least")
+	for _, e := range r.Expectations {
+		assert.Equal(t, e.Check == "violations == 0", e.Pass, e.Check)
+	}
+}
+
+func TestAFinalSendThatReachesNoQueueHasFailed(t *testing.T) {
+	r := runOne(t, "20s", `rabbitmq: {version: "4.2", nodes: 1}`, "queue: {auto-delete: true}, producers: [{"+earlyLoad+"}]",
+		"{at: 15s, duration: 2s, action: client-crash, selector: consumers}")
+	assertRecovery(t, r, false)
+
+	for _, confirms := range []string{"true", "false"} {
+		neverRouted := runOne(t, "20s", `rabbitmq: {version: "4.2", nodes: 1, producer: {routing_key: nowhere, confirms: `+confirms+`}}`,
+			"producers: [{"+earlyLoad+"}]", "")
+		assertRecovery(t, neverRouted, true)
+	}
+}
+
+func TestAFinalSendIsRetriedLikeTheLoad(t *testing.T) {
+	for producer, recovered := range map[string]bool{"send: sync": true, "send: sync, keys: 50": false, "send: async": false} {
+		r := runOne(t, "40s", `rocketmq: {version: "5.3", brokerGroups: 2}`, "producers: [{rate: 5, "+producer+"}]",
+			"{at: 10s, action: disk-full, selector: primary, fill: 96%, permanent: true}")
+		assertRecovery(t, r, recovered)
+	}
+}
+
+func TestEveryProducerTestsEveryPartition(t *testing.T) {
+	for fault, clients := range map[string]int{
+		"action: kill, selector: broker-2":                   2,
+		"action: partition, between: [producer-0, broker-1]": 1,
+		"action: partition, between: [producer-1, broker-1]": 1,
+	} {
+		r := runOne(t, "20s", `kafka: {version: "4.3", brokers: 3, topic: {replication.factor: 1}}`,
+			"partitions: 6, producers: [{count: 2, keys: 20, "+earlyLoad+"}]", "{at: 15s, permanent: true, "+fault+"}")
+
+		open := impact.FindOpen(r, result.WriteSide)
+		require.NotNil(t, open, fault)
+		assert.Len(t, open.Partitions, 2, fault)
+		assert.Equal(t, 6, open.PartitionsOf, fault)
+		assert.Len(t, open.Clients, clients, fault)
+	}
+}
+
+func TestARecordAboveTheHighWatermarkHasArrived(t *testing.T) {
+	r := runOne(t, "20s", `kafka: {version: "4.3", brokers: 3, topic: {min.insync.replicas: 3}, producer: {acks: 0}}`,
+		"partitions: 1, producers: [{rate: 3}]", "{at: 4s, action: kill, selector: replica, permanent: true}")
+
+	assertRecovery(t, r, true)
+	assert.Contains(t, impact.ListKinds(r), impact.ReadsUnrecovered)
+}
+
+func TestAFinalSendResumesNoDeliveries(t *testing.T) {
+	r := runOne(t, "30s", `kafka: {version: "4.3", brokers: 3, producer: {transactional.id: x}}`,
+		"partitions: 3, producers: [{count: 3, rate: [{from: 0s, rate: 5}, {from: 14s, rate: 0}]}]",
+		"{at: 18s, action: client-crash, selector: consumer-0, permanent: true}, {at: 4s, action: client-crash, selector: producer-0}")
+
+	assert.Positive(t, r.Metrics["deliveries_stopped"])
+	assert.Zero(t, r.Metrics["deliveries_resumed"])
 }
 
 func TestFinalSendsLeaveTheTraceAsItIs(t *testing.T) {

@@ -142,7 +142,7 @@ func TestAClusterThatFailsToRecoverIsAViolationOrADrawnRunsFinding(t *testing.T)
 	for random, violations := range map[bool]int64{false: 1, true: 0} {
 		j := Judge(&Input{History: workload.NewHistory(nil, nil, nil, nil, nil), Duration: sim.Second, Stuck: result.Text{En: "why"}, Random: random})
 		require.Equal(t, result.Int(violations), j.Metrics()["violations"])
-		require.Equal(t, random, len(j.InvalidReasons()) == 1)
+		require.Equal(t, random, len(j.invalid) == 1)
 	}
 }
 

@@ -120,9 +120,6 @@ func (j *Judgement) Victims() [][]ledger.Victim { return j.f.ledger.Victims() }
 // Incidents are those of the ledger, without their reasons.
 func (j *Judgement) Incidents() []result.Incident { return j.f.ledger.Incidents() }
 
-// InvalidReasons say why the run proves nothing; empty if it does not.
-func (j *Judgement) InvalidReasons() []i18n.Text { return j.invalid }
-
 // value is the value of a metric, narrowed by scope and phase. Without one, the text says why; it is
 // empty if the model has no such metric.
 func (j *Judgement) value(r Ref, during, after string) (result.Number, bool, i18n.Text) {
@@ -290,12 +287,21 @@ func (j *Judgement) Check(r *result.Result, list []Expectation, others func(syst
 		if e.Left.Metric.Name == impact.Metric && e.Right == nil {
 			out.nameObjections(r)
 		}
+		if out.pass && e.limitsWholeRun() && impact.IsLowerBound(r, e.Left.Metric.Name) {
+			out = checkResult{actual: i18n.Textf("at least %s", out.actual.En)}
+		}
 		r.Expectations = append(r.Expectations, result.Expectation{
 			Check: e.Check, Pass: out.pass, Line: e.Line,
 			During: e.During, After: e.After, Because: e.Because, Implied: e.Implied,
 		}.WithActual(out.actual))
 	}
 	r.Verdict = j.verdict(r.Expectations)
+}
+
+// limitsWholeRun reports whether a check is an upper bound on a metric of its own system, without a scope or a phase.
+func (e Expectation) limitsWholeRun() bool {
+	isWhole := e.Left.System == "" && e.Left.Part == "" && e.Left.Scope == Scope{} && e.During == "" && e.After == ""
+	return isWhole && (e.Op == Less || e.Op == LessEqual)
 }
 
 const semicolon i18n.Msg = "%s; %s"

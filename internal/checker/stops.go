@@ -1,7 +1,6 @@
 package checker
 
 import (
-	"slices"
 	"sort"
 
 	"github.com/mqsim/mqsim/models"
@@ -18,7 +17,6 @@ type stopFinder struct {
 	threshold sim.Time  // the shortest stop
 	last      sim.Time  // the latest success
 	silences  []silence // in order of time
-	recovered bool      // the final sends have ended the last silence
 }
 
 // silence is a period between two successes that is long enough for a stop. Messages waited in it from first to last.
@@ -71,7 +69,7 @@ func (f *stopFinder) measure(m result.Metrics, stopped, resumed string) {
 		}
 		if length := end - s.first; length >= f.threshold && length > longest {
 			longest = length
-			m[resumed] = result.Int(flag(s.to != never || f.recovered))
+			m[resumed] = result.Int(flag(s.to != never))
 		}
 	}
 	m[stopped] = seconds(longest)
@@ -114,15 +112,9 @@ func (f *facts) sendDelay() (delay sim.Time) {
 	return delay
 }
 
-// hasFinalAck reports whether any final send has succeeded.
-func (f *facts) hasFinalAck() bool {
-	return slices.ContainsFunc(f.h.FinalSends, func(s workload.FinalSend) bool { return !s.Failed })
-}
-
 // measureWriteStop adds the longest time without any acknowledgement.
 func (f *facts) measureWriteStop(m result.Metrics) {
 	stops := newStopFinder(f.Input, f.sendDelay())
-	stops.recovered = f.hasFinalAck()
 	for _, id := range f.h.Acked {
 		stops.success(f.h.Send(id).Done)
 	}
@@ -144,7 +136,6 @@ func (f *facts) measureDeliveryStop(m result.Metrics, incidents []result.Inciden
 		delay = 0
 	}
 	stops := newStopFinder(f.Input, f.sendDelay()+delay)
-	stops.recovered = f.hasFinalAck() // unless messages still wait
 	for i := range f.h.Deliveries {
 		if d := &f.h.Deliveries[i]; f.groupStart[f.h.Consumers[d.Consumer].Group] < f.Duration {
 			stops.success(d.At)
@@ -172,7 +163,6 @@ func (f *facts) measureDeliveryStop(m result.Metrics, incidents []result.Inciden
 		if in := &incidents[i]; in.Side == result.ReadSide && in.Kind == result.Down {
 			down := periodOf(in.From, in.To)
 			stops.wait(down.from, down.to, false)
-			stops.recovered = stops.recovered && !in.Open
 		}
 	}
 	stops.measure(m, "deliveries_stopped", "deliveries_resumed")

@@ -14,10 +14,13 @@ const (
 	finalPatience = DefaultQuiet
 	// FinalArrival is how long a message without an acknowledgement may take to reach a reader.
 	FinalArrival = 10 * sim.Second
-	// FinalPause is the time before failed sends are repeated.
-	FinalPause = 10 * sim.Second
-	// finalPeriod is for how long they are repeated. A RocketMQ producer asks for its route twice in it.
-	finalPeriod = sim.Minute
+	// finalPause is the shortest time before failed sends are repeated.
+	finalPause = 10 * sim.Second
+	// finalPeriod is for how long they are repeated. A NameServer lists a silent broker for 120 s and checks that every 10 s,
+	// and a producer asks for its route every 30 s.
+	finalPeriod = (120 + 10 + 30) * sim.Second
+	// finalLimit is the number of sends after which producers leave out the partitions that others test.
+	finalLimit = 5000
 	// finalWindow limits the open final sends of libraries that have no buffer, since a burst could time out by itself.
 	finalWindow = 8
 )
@@ -27,7 +30,7 @@ type FinalSend struct {
 	Producer int
 	// Part is NoPart if the producer knows no partition, or if an exchange chooses it.
 	Part uint32
-	// Failed says that it was not acknowledged. If its producer asks for no acknowledgements, it says that no reader got it.
+	// Failed says that it was not acknowledged. If its producer asks for no acknowledgements, it says that it did not arrive.
 	Failed bool
 }
 
@@ -42,8 +45,8 @@ type FinalSends struct {
 	unseen  int // reported as sent without an acknowledgement, and not yet read
 	pushing bool
 
-	// On the world's clock: the first attempt, the latest one if there were several, and the last response.
-	started, repeated, heard sim.Time
+	started, heard sim.Time // on the world's clock: the first attempt and the last response
+	repeated       bool
 }
 
 // finalQueue has the messages that a producer's library has not taken yet.
@@ -51,30 +54,35 @@ type finalQueue struct {
 	*producer
 	messages []models.Message
 	lastID   sim.MsgID
+	routed   bool // see producer.wasRouted
 }
 
 type finalSend struct {
 	FinalSend
+	mustArrive           bool // its library reports success without an acknowledgement
 	answered, sent, read bool
 }
 
-// StartFinalSends begins the final sends. Each partition gets one, and so does each running producer. A producer also repeats
-// those to which its own last send failed. The cost therefore does not grow with producers times partitions.
+// StartFinalSends begins the final sends. Each running producer sends to each partition that it can choose. Beyond finalLimit,
+// it sends at least once, to the partitions that nobody tests yet, and to those to which its own last send failed.
 func (d *Driver) StartFinalSends() *FinalSends {
 	f := &FinalSends{d: d, byID: map[sim.MsgID]*finalSend{}, started: d.w.Now(), heard: d.w.Now()}
 	tested := make([]bool, len(d.h.parts))
+	planned := 0
 	for _, p := range d.producers {
 		if !p.svc.Running() || p.svc.Paused() {
 			continue
 		}
 
 		q := &finalQueue{producer: p, lastID: d.h.NextID(p.index)} // the library may remember that ID from a send that it did not take
+		q.routed = p.wasRouted()
 		failing := p.findFailing()
 		q.plan(func(part uint32) bool {
 			isNew := !tested[part]
 			tested[part] = true
-			return isNew || failing[part]
+			return planned < finalLimit || isNew || failing[part]
 		})
+		planned += len(q.messages)
 		f.senders = append(f.senders, q)
 	}
 
@@ -112,6 +120,16 @@ func (p *producer) findFailing() map[uint32]bool {
 	return failing
 }
 
+// wasRouted reports whether the producer's messages are meant to reach a queue: all are, unless the whole load was unroutable.
+func (p *producer) wasRouted() bool {
+	for seq := range p.d.h.sends[p.index] {
+		if p.d.w.WhyDropped(sim.NewMsgID(uint32(p.index), uint32(seq))) == "" {
+			return true
+		}
+	}
+	return len(p.d.h.sends[p.index]) == 0
+}
+
 // plan fills the queue with a message for each wanted partition that the producer can choose, or with a single one if it
 // wants none or knows none.
 func (q *finalQueue) plan(wants func(part uint32) bool) {
@@ -124,6 +142,7 @@ func (q *finalQueue) plan(wants func(part uint32) bool) {
 	}
 
 	m := q.plain
+	m.Movable, m.Mandatory = !q.apart, q.routed
 	if q.group.Keys > 0 {
 		m.Key = 0 // a compacted topic needs one
 	}
@@ -156,6 +175,7 @@ func (f *FinalSends) push() {
 func (f *FinalSends) offer(p *producer, m models.Message) bool {
 	if f.byID[m.ID] == nil {
 		s := &finalSend{FinalSend: FinalSend{Producer: p.index, Part: f.d.h.Part(m.Stream, m.Partition), Failed: true}}
+		s.mustArrive = f.d.h.Producers[p.index].Unconfirmed && m.Mandatory
 		f.byID[m.ID] = s
 		f.begun = append(f.begun, s)
 	}
@@ -186,7 +206,10 @@ func (f *FinalSends) answer(s *finalSend, a models.Answer) {
 
 	switch {
 	case a.Outcome != models.Acked:
-	case f.d.h.Producers[s.Producer].Unconfirmed && !s.read:
+		if a.FirstTry > 0 { // a real library may have begun with another queue
+			s.Part = f.d.h.Part(f.d.h.Producers[s.Producer].Stream, a.FirstTry-1)
+		}
+	case s.mustArrive && !s.read:
 		s.sent = true
 		f.unseen++
 	default:
@@ -195,7 +218,7 @@ func (f *FinalSends) answer(s *finalSend, a models.Answer) {
 	f.push()
 }
 
-// NoteRead reports whether a message that a consumer or the final read has got is a final send. That is the only proof
+// NoteRead reports whether a message that a consumer, the final read or a broker's log has is a final send. That is the only proof
 // of success for a producer that asks for no acknowledgements.
 func (f *FinalSends) NoteRead(id sim.MsgID) bool {
 	s := f.find(id)
@@ -222,7 +245,14 @@ func (f *FinalSends) Arrived() bool { return f.unseen == 0 }
 
 // NeedsRepeat reports whether some send has not succeeded, and has another attempt left.
 func (f *FinalSends) NeedsRepeat() bool {
-	return f.repeated < f.started+finalPeriod && slices.ContainsFunc(f.begun, func(s *finalSend) bool { return s.Failed })
+	hasTime := !f.repeated || f.d.w.Now() < f.started+finalPeriod
+	return hasTime && slices.ContainsFunc(f.begun, func(s *finalSend) bool { return s.Failed })
+}
+
+// Pause is the time to wait before Repeat. It doubles, and the last attempt is at the end of finalPeriod.
+func (f *FinalSends) Pause() sim.Time {
+	elapsed := f.d.w.Now() - f.started
+	return max(finalPause, min(elapsed, finalPeriod-elapsed))
 }
 
 // Repeat replaces the sends that have not succeeded by new ones, if their producer can still choose the partition. The first
@@ -251,7 +281,7 @@ func (f *FinalSends) Repeat() {
 		}
 		f.queues = append(f.queues, q)
 	}
-	f.heard, f.repeated = f.d.w.Now(), f.d.w.Now()
+	f.heard, f.repeated = f.d.w.Now(), true
 	f.push()
 }
 

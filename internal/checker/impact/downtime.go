@@ -127,12 +127,11 @@ func isOffline(in *result.Incident) bool {
 // measureWaitForRepair returns for how long an incident had lasted when the faults with which it began, or the run, ended.
 // It is 0 unless the incident outlasted each of them, so a fault that only coincides with it cannot make it seem stuck.
 func measureWaitForRepair(r *result.Result, in *result.Incident) (longest result.Number) {
-	isLowerBound := in.Open || in.Quiet > 0
 	for _, p := range ListPeriods(in) {
 		var waits []result.Number
 		for _, f := range listOnsetFaults(r, p[0]-in.Idle, p[0]) {
 			end := f.To
-			if isLowerBound && (end.IsNever() || end > in.To) {
+			if isLowerBound(in) && (end.IsNever() || end > in.To) {
 				end = in.To
 			}
 

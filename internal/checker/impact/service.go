@@ -16,7 +16,7 @@ var stopMetrics = map[result.Side]string{result.WriteSide: "writes", result.Read
 func MeasureService(r *result.Result, side result.Side) (s result.Service, ok bool) {
 	longest := func(side result.Side, kind result.IncidentKind) (e result.Extent) {
 		if in := FindLongest(r, side, kind); in != nil {
-			e = result.Extent{Length: in.Length(), Open: in.Open}
+			e = result.Extent{Length: in.Length(), Open: isLowerBound(in)}
 		}
 		return e
 	}
@@ -36,11 +36,25 @@ func MeasureService(r *result.Result, side result.Side) (s result.Service, ok bo
 
 	// Downtime of about the same length is the same event, and gets one figure.
 	if stop, down := s.Stopped.Length, s.Down.Length; stop > 0 && !Exceeds(down, stop) && !Exceeds(stop, down) {
-		s.Stopped.Length = down
+		s.Down.Open = s.Down.Open || s.Stopped.Open
+		s.Stopped = s.Down
 	}
 
 	s.Down.Open = s.Down.Open || FindOpen(r, side) != nil // what did not recover need not be the longest
 	return s, ok
+}
+
+// isLowerBound reports whether no message of the load saw the end of an incident. Service may have recovered all the same.
+func isLowerBound(in *result.Incident) bool { return in.Open || in.Quiet > 0 }
+
+// IsLowerBound reports whether a metric measures downtime whose end no message of the load saw.
+func IsLowerBound(r *result.Result, metric string) bool {
+	writes, _ := MeasureService(r, result.WriteSide)
+	reads, _ := MeasureService(r, result.ReadSide)
+	extents := map[string]result.Extent{
+		"writes_stopped": writes.Stopped, "write_downtime": writes.Down, "deliveries_stopped": reads.Stopped, "delivery_downtime": reads.Down,
+	}
+	return extents[metric].Open
 }
 
 // MeasureWorst returns the worst that a side suffered in any of some runs, by each measure. Slow service counts only

@@ -99,8 +99,10 @@ func (l *Ledger) addFailedFinalSends(list []result.Incident) []result.Incident {
 		info := &l.h.Producers[p]
 		hasFailed := false
 		for _, part := range l.index.PartsOf(info.Stream) {
-			tested[part] = true
-			if own.failed[part] || own.failed[workload.NoPart] || (own.failed != nil && !own.anyPassed) {
+			if _, wasSent := own.failed[part]; wasSent || own.failed[workload.NoPart] {
+				tested[part] = true
+			}
+			if own.failed[part] || own.failed[workload.NoPart] {
 				failed[part], hasFailed = true, true
 			}
 		}

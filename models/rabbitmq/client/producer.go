@@ -231,7 +231,7 @@ func (p *Producer) Send(m models.Message) bool {
 	}
 	partition := p.choose(&m)
 	pub := p.cluster.Pool.Publish.Get()
-	pub.Channel, pub.Mandatory = publishing, p.cfg.Mandatory
+	pub.Channel, pub.Mandatory = publishing, p.cfg.Mandatory || m.Mandatory
 	pub.Body = p.proc.W.NewBody(m.ID, int(m.Size))
 	to := int(partition)
 	if to < 0 {

@@ -125,8 +125,9 @@ func (p *Producer) Send(m models.Message) bool {
 		return true
 	}
 	body := p.proc.W.NewBody(m.ID, int(m.Size))
-	fixed := m.Partition >= 0 || m.Key >= 0
-	if p.cfg.batches() && !fixed {
+	addressed := m.Partition >= 0 || m.Key >= 0
+	fixed := addressed && !m.Movable
+	if p.cfg.batches() && !addressed {
 		p.gather(m, body)
 		return true
 	}
@@ -170,7 +171,7 @@ func (p *Producer) first(i uint32) {
 	case s.m.Partition >= 0:
 		group, queue := p.cluster.Queue(s.m.Stream, s.m.Partition)
 		s.to = outlet{p.net.named(group), queue}
-		if !s.pub.has(s.to) {
+		if s.fixed && !s.pub.has(s.to) {
 			s.last = noQueue
 			p.later(i) // the selector finds no such queue in the list
 			return

@@ -8,5 +8,6 @@ faults:
   - {at: 15s, action: power-loss, selector: primary, duration: 4s}
 x-must:
   - {side: write, kind: down, entry: stands, quiet: true, length: 5..}
+  - {text: "+ s"}
 x-must-not:
   - {side: write, open: true}

@@ -100,7 +100,8 @@ func (c *client) publish(ch *amqp.Channel, m Message, returns *returns) error {
 	if c.Int("set.delivery_mode") == 1 {
 		message.DeliveryMode = amqp.Transient
 	}
-	confirm, err := ch.PublishWithDeferredConfirm("", queue, c.Get("set.mandatory") == "true", false, message)
+	mandatory := c.Get("set.mandatory") == "true" || m.Get("mandatory") == "true"
+	confirm, err := ch.PublishWithDeferredConfirm("", queue, mandatory, false, message)
 	go func() {
 		acked, reason := err == nil && (confirm == nil || confirm.Wait()), ""
 		switch returned := returns.has(m.Get("id")); {

@@ -98,7 +98,14 @@ func (c *client) Send(m models.Message) bool {
 	}
 	send := agent.New("send", "id", uint64(m.ID), "size", m.Size)
 	if m.Partition >= 0 {
-		send.Set("partition", c.run.spec.Partitions[m.Stream][m.Partition])
+		field := "partition"
+		if m.Movable && c.run.spec.System.Model == "rocketmq" { // its library retries on other queues only if it has chosen the first
+			field = "first"
+		}
+		send.Set(field, c.run.spec.Partitions[m.Stream][m.Partition])
+	}
+	if m.Mandatory && c.run.spec.System.Model == "rabbitmq" {
+		send.Set("mandatory", "true")
 	}
 	if m.Key >= 0 {
 		send.Set("key", strconv.Itoa(int(m.Key)))

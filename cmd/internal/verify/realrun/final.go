@@ -19,7 +19,7 @@ func (r *run) sendFinal() {
 	r.finalSends = r.driver.StartFinalSends()
 	r.awaitFinal()
 	for r.finalSends.NeedsRepeat() && r.err == nil {
-		r.sleep(workload.FinalPause)
+		r.sleep(r.finalSends.Pause())
 		r.askChoices()
 		r.finalSends.Repeat()
 		r.awaitFinal()

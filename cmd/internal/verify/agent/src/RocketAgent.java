@@ -3,8 +3,10 @@ import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.util.*;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.rocketmq.client.ClientConfig;
+import org.apache.rocketmq.client.common.ThreadLocalIndex;
 import org.apache.rocketmq.client.consumer.*;
 import org.apache.rocketmq.client.consumer.listener.*;
 import org.apache.rocketmq.client.consumer.rebalance.AllocateMessageQueueAveragely;
@@ -102,7 +104,23 @@ public class RocketAgent extends Agent {
         emit("choices", "partitions", String.join(",", queues.stream().limit(keys > 0 ? keys : queues.size()).map(RocketAgent::name).toList()));
     }
 
+    /** The positions in the route that the library chooses next. An asynchronous send chooses on another thread. */
+    private final Queue<Integer> nextChoices = new ConcurrentLinkedQueue<>();
+
+    /** Makes the library choose a queue as if by itself, so that it still retries on others. */
+    private void steer(DefaultMQProducer producer, MessageQueue first) {
+        var route = producer.getDefaultMQProducerImpl().getTopicPublishInfoTable().get(config.get("topic"));
+        int position = route == null ? -1 : route.getMessageQueueList().indexOf(first);
+        if (position < 0) return;
+        nextChoices.add(position);
+        route.setSendWhichQueue(new ThreadLocalIndex() {
+            @Override
+            public int incrementAndGet() { return Objects.requireNonNullElseGet(nextChoices.poll(), super::incrementAndGet); }
+        });
+    }
+
     private void send(DefaultMQProducer producer, Message m) {
+        if (!m.get("first").isEmpty()) steer(producer, queue(m.get("first")));
         var message = new org.apache.rocketmq.common.message.Message(config.get("topic"), m.body());
         var queue = m.get("partition").isEmpty() ? null : queue(m.get("partition"));
         var callback = new SendCallback() {
