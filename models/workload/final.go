@@ -54,7 +54,8 @@ type finalQueue struct {
 	*producer
 	messages []models.Message
 	lastID   sim.MsgID
-	routed   bool // see producer.wasRouted
+	routed   bool            // see producer.wasRouted
+	failing  map[uint32]bool // see producer.findFailing
 }
 
 type finalSend struct {
@@ -64,7 +65,7 @@ type finalSend struct {
 }
 
 // StartFinalSends begins the final sends. Each running producer sends to each partition that it can choose. Beyond finalLimit,
-// it sends at least once, to the partitions that nobody tests yet, and to those to which its own last send failed.
+// it sends at least once, to the partitions that nobody tests yet, and to those on which its own sends were failing.
 func (d *Driver) StartFinalSends() *FinalSends {
 	f := &FinalSends{d: d, byID: map[sim.MsgID]*finalSend{}, started: d.w.Now(), heard: d.w.Now()}
 	tested := make([]bool, len(d.h.parts))
@@ -75,12 +76,11 @@ func (d *Driver) StartFinalSends() *FinalSends {
 		}
 
 		q := &finalQueue{producer: p, lastID: d.h.NextID(p.index)} // the library may remember that ID from a send that it did not take
-		q.routed = p.wasRouted()
-		failing := p.findFailing()
+		q.routed, q.failing = p.wasRouted(), p.findFailing()
 		q.plan(func(part uint32) bool {
 			isNew := !tested[part]
 			tested[part] = true
-			return planned < finalLimit || isNew || failing[part]
+			return planned < finalLimit || isNew || q.failing[part]
 		})
 		planned += len(q.messages)
 		f.senders = append(f.senders, q)
@@ -107,13 +107,13 @@ func (p *producer) listChoices() (partitions []int32) {
 	return slices.DeleteFunc(partitions, func(partition int32) bool { return p.d.h.Part(p.spec.Stream, partition) == NoPart })
 }
 
-// findFailing returns the partitions to which the producer's last send has failed.
+// findFailing returns the partitions to which a send of the producer has failed, and which have stored none of its messages since.
 func (p *producer) findFailing() map[uint32]bool {
 	failing := map[uint32]bool{}
 	for _, s := range p.d.h.sends[p.index] {
 		if s.Outcome() != models.Acked {
 			failing[s.FirstPart()] = true
-		} else if len(failing) > 0 {
+		} else if len(failing) > 0 && s.Part == s.FirstPart() {
 			delete(failing, s.FirstPart())
 		}
 	}
@@ -142,7 +142,7 @@ func (q *finalQueue) plan(wants func(part uint32) bool) {
 	}
 
 	m := q.plain
-	m.Movable, m.Mandatory = !q.apart, q.routed
+	m.Mandatory = q.routed
 	if q.group.Keys > 0 {
 		m.Key = 0 // a compacted topic needs one
 	}
@@ -150,6 +150,7 @@ func (q *finalQueue) plan(wants func(part uint32) bool) {
 	for _, partition := range partitions {
 		q.lastID++
 		m.ID, m.Partition = q.lastID, partition
+		m.Movable = !q.apart && !q.failing[q.d.h.Part(m.Stream, partition)] // where retries have not saved the load, a lucky one proves nothing
 		q.messages = append(q.messages, m)
 	}
 }
