@@ -9,8 +9,8 @@ streams:
   - producers: [{rate: 20, resend: unknown, maxInFlight: 10}]
     consumers: [{group: g, start: 6s}]
 faults: [{at: 4s, duration: 8s, action: kill, selector: producer-0}]
-expect:
-  rabbitmq: [write_downtime < 15s]
 x-view: result
 x-must:
   - {side: write, blocker: queue-full}
+x-must-not:
+  - {side: write, kind: down, length: 15..}
