@@ -151,8 +151,8 @@ cases:
 	rows := listEntries(m.Tables[0])
 	require.Regexp(t, `^((\d+ / )?\d+ s( \| |$)){5}`, rows[0], "it fails over, whenever the fault ends")
 	require.Regexp(t, `^\d+ s( \| writes: until repair){2} \| writes: did not recover \| over \d+ s$`, rows[1], "consumers of the slave are only idle")
-	require.Regexp(t, `^[0-2] / \d+ s \| [0-2] s / until repair \| [0-2] s / writes: did not recover \| [0-2] s / did not recover \| [0-2] / over \d+ s$`,
-		rows[2], "nobody can read a queue without its node, and after the power loss one publish stays blocked")
+	require.Regexp(t, `^[0-2] / \d+ s \| [0-2] s / until repair \| [0-2] s / until repair \| [0-2] s / did not recover \| [0-2] / over \d+ s$`,
+		rows[2], "nobody can read a queue without its node, and the publish that the power loss has blocked ends in the drain")
 	require.Regexp(t, `^\d+ / 3\d s$`, m.Tables[0].Entries[0][2].Text, "all wait for the election, and one for its request timeout")
 	require.Equal(t, "3+3", m.Rows[0].Servers)
 }
