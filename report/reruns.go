@@ -119,7 +119,8 @@ func chooseHarmColumns(r *result.Result, list []result.Advice) (columns []harmCo
 // wordService has the total downtime, and below it each milder kind that lasted longer, as the report's first table has them.
 func (t *table) wordService(s result.Service) string {
 	lines := []string{wordExtent(s.Stopped)}
-	if s.Stopped.Open {
+	isEndless := s.Stopped.Open && s.Unrecovered
+	if isEndless {
 		lines[0] = unbroken(t.say("until end"))
 	}
 	longest := s.Stopped.Length
@@ -128,7 +129,7 @@ func (t *table) wordService(s result.Service) string {
 			lines, longest = append(lines, unbroken(t.say(k.inCell, wordExtent(e)))), e.Length
 		}
 	}
-	if s.Down.Open && !s.Stopped.Open && !impact.Exceeds(s.Down.Length, s.Stopped.Length) { // no figure above says so
+	if s.Unrecovered && !isEndless {
 		lines = append(lines, unbroken(t.say(labelUnrecovered)))
 	}
 	return strings.Join(lines, "\n")

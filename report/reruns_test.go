@@ -31,7 +31,7 @@ func withRerun(a result.Advice) *result.Result {
 
 func TestTheTableOfReruns(t *testing.T) {
 	outage, forEver := result.WorstSeed{Writes: down(50, 50)}, result.WorstSeed{Writes: down(50, 50)}
-	forEver.Writes.Stopped.Open = true
+	forEver.Writes.Stopped.Open, forEver.Writes.Unrecovered = true, true
 	for want, a := range map[string]result.Advice{
 		"what if (worst of 3 seeds) lost failed writes reads nothing changes 0 0 50 s 0 s x=1 0 0 9.0 s 0 s partial 25 s Details": {
 			For: "write_downtime", Seeds: []uint64{1, 2, 3}, Without: outage, With: result.WorstSeed{Writes: down(9, 25)},
@@ -39,7 +39,7 @@ func TestTheTableOfReruns(t *testing.T) {
 		"what if (seed 4) lost failed writes reads nothing changes 0 0 until end 0 s x=1 0 0 50 s": {
 			For: "write_downtime", Seeds: []uint64{4}, Without: forEver, With: outage,
 		},
-		"x=1 0 0 0 s 0 s did not recover":           {For: "lost", Without: harmed("lost", 9), With: result.WorstSeed{Writes: result.Service{Down: result.Extent{Open: true}}}},
+		"x=1 0 0 0 s 0 s did not recover":           {For: "lost", Without: harmed("lost", 9), With: result.WorstSeed{Writes: result.Service{Unrecovered: true}}},
 		"nothing changes 1,300 0 0 s 0 s x=1 85 0":  {For: "lost", Without: harmed("lost", 1300), With: harmed("lost", 85)},
 		"lost failed duplicated writes reads":       {For: "duplicates", Without: harmed("duplicates", 90)},
 		"x=1 0 0 0 s 0 s Cost: it is slower; it is": {For: "lost", Without: harmed("lost", 9), TradeOff: result.Text{En: "it is slower; it is larger"}},

@@ -17,6 +17,8 @@ type Service struct {
 	Down    Extent `json:"down"`
 	Slow    Extent `json:"slow,omitzero"`
 	Behind  Extent `json:"behind,omitzero"`
+	// Unrecovered says that the side did not recover. An open period can also have outlasted only the load.
+	Unrecovered bool `json:"unrecovered,omitempty"`
 }
 
 // Longest returns the longest of the periods.

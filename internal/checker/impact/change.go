@@ -41,15 +41,14 @@ func (f Figure) Improves(without, with result.WorstSeed) bool {
 		before, after = without.Reads, with.Reads
 	}
 	if f.Kind == result.Down {
-		return isShorter(after.Stopped, before.Stopped) || isShorter(after.Down, before.Down)
+		return (before.Unrecovered && !after.Unrecovered) || isShorter(after.Stopped, before.Stopped) || isShorter(after.Down, before.Down)
 	}
 	return isShorter(after.Longest(), before.Longest())
 }
 
-// isShorter reports whether a period has ended, and another has not or is clearly longer: by a fifth, and by a second.
+// isShorter reports whether a period has ended, and is clearly shorter than another: by a fifth, and by a second.
 func isShorter(after, before result.Extent) bool {
-	isLess := IsClearlyLess(after.Length, before.Length) && after.Length+result.Int(1) <= before.Length
-	return !after.Open && (before.Open || isLess)
+	return !after.Open && IsClearlyLess(after.Length, before.Length) && after.Length+result.Int(1) <= before.Length
 }
 
 // AddsLoss reports whether a change brings a kind of loss that no seed had, or clearly raises one. Messages that are lost only

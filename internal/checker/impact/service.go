@@ -68,6 +68,7 @@ func MeasureWorst(chosen *result.Result, runs []*result.Result, side result.Side
 		s, _ := MeasureService(r, side)
 		raise(&worst.Stopped, s.Stopped)
 		raise(&worst.Down, s.Down)
+		worst.Unrecovered = worst.Unrecovered || FindOpen(r, side) != nil
 		if isNotable(r, side, result.Degraded) {
 			raise(&worst.Slow, s.Slow)
 		}
