@@ -104,7 +104,7 @@ func (b *tab) breakAndChange() {
 			{"Cut off broker-2", `!harms && !elected`, "The ISR has shrunk from [1, 2, 3] to [1, 3]."},
 			{"Kill broker-1", `!harms && elected === 'broker-3'`, "broker-3 is the leader of orders-0"},
 			{"Replay with replication.factor=2", `harms === 'failed' && !elected`, "none can be elected"},
-			{"Replay with unclean.leader.election.enable=true", `harms === 'discarded' && elected === 'broker-2'`, "has lost message B"},
+			{"Replay with unclean.leader.election.enable=true", `harms === 'discarded' && elected === 'broker-2'`, "no longer has message B"},
 		}},
 		{"kafka-controller", []click{
 			{"Kill broker-1", `!harms`, "/controller broker-2 (ephemeral)"},

@@ -9,7 +9,7 @@ import (
 
 func TestDescribe(t *testing.T) {
 	for set, want := range map[string]string{
-		"producer.pollNameServerInterval=5000 consumer.pollNameServerInterval=5000": "pollNameServerInterval=5000 in the producers and consumers",
+		"producer.pollNameServerInterval=5000 consumer.pollNameServerInterval=5000": "pollNameServerInterval=5000 in the clients",
 		"brokerGroups=2 producer.sendLatencyFaultEnable=true":                       "2 broker groups + sendLatencyFaultEnable=true in the producers",
 		"broker.brokerRole=SYNC_MASTER broker.inSyncReplicas=2":                     "brokerRole=SYNC_MASTER on the masters + inSyncReplicas=2 on the brokers",
 		"broker.diskSpaceCleanForciblyRatio=50":                                     "-Drocketmq.broker.diskSpaceCleanForciblyRatio=0.5 on the brokers",
