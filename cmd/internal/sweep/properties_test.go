@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
@@ -183,7 +184,13 @@ func renderReport(t *testing.T, file *result.File, name, lang string) string {
 // server exited by itself, or the cluster did not recover. serve/green_test.go has the same for served sessions.
 func checkGreen(t *testing.T, runs []observation, file *result.File) {
 	for _, o := range runs {
-		harms := slices.Concat(o.findUndelivered(), o.findStoppedProducers(), o.exited)
+		harms := slices.Concat(o.findUndelivered(), o.exited)
+
+		// Writes may resume after the load has ended. That is no problem, but the table must not pass their downtime off as over.
+		writes, _ := impact.MeasureService(o.Result, result.WriteSide)
+		if !writes.Stopped.Open && !writes.Down.Open && !writes.Slow.Open {
+			harms = append(harms, o.findStoppedProducers()...)
+		}
 		if o.Stuck != "" {
 			harms = append(harms, o.Stuck)
 			assert.Contains(t, renderReport(t, file, "table", "en"), "did not fully recover", "seed %d", o.Seed)
