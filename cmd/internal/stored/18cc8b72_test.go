@@ -3,6 +3,7 @@ package stored_test
 import (
 	"bufio"
 	"io"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -23,13 +24,23 @@ func TestSpreadKeepsItsKeys(t *testing.T) {
 		requireReadWhole(t, file, new(result.File))
 	}
 
-	// With three brokers, more replicas are a fix, which has a note and a measured cost as the stored advice does.
+	// With three brokers, more replicas are a fix, which has a note as the stored advice does.
 	const run = "run " + fifth + "loss-by-chance.yaml --other-seeds 3 -q -f json --summary"
 
 	// With an SLO above the chosen seed's stop of 5.4 s, only another seed has an outage, and is therefore among the others.
 	// Slow consumers give that seed a read incident too.
 	const elsewhere = run + " --set slo=5500ms"
 	commands := []string{run, run + " --set kafka.brokers=3", elsewhere, elsewhere + " --set streams[0].consumers[0].process=60ms"}
+
+	// A flush for each message lowers the rate of a sender that waits, which is a measured cost.
+	costly := filepath.Join(t.TempDir(), "costly.yaml")
+	require.NoError(t, os.WriteFile(costly, []byte(`name: costly
+duration: 12s
+network: {latency: 2ms}
+systems: {kafka: {version: "4.1"}}
+streams: [{name: t, partitions: 1, producers: [{rate: max, send: sync}], consumers: [{}]}]
+faults: [{at: 8s, duration: 3s, action: power-loss, selector: brokers, mode: all}]`), 0o600))
+	commands = append(commands, "run "+costly+" --other-seeds 0 -q -f json --summary")
 	requireKeysStay(t, strings.Join(commands, "\n"), files...)
 }
 

@@ -3,6 +3,7 @@ package stored_test
 import (
 	"encoding/json"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -30,8 +31,16 @@ func requireKeysStay(t *testing.T, commands string, files ...string) {
 		require.Less(t, code, 2, out) // a scenario that shows the keys of a problem fails on it
 		now.add(decode(t, []byte(out)), "")
 	}
+
+	// Since 0.8.0, the fix for a problem of another seed is in the run's own advice.
+	for place, shape := range maps.Clone(was) {
+		delete(was, place)
+		was[adviceOfOtherSeed.ReplaceAllString(place, "advice")] = shape
+	}
 	requireDocumentedKeys(t, now, was)
 }
+
+var adviceOfOtherSeed = regexp.MustCompile(`spread\.(loss|others\[\])\.advice`)
 
 func requireDocumentedKeys(t *testing.T, now, was shapes) {
 	t.Helper()
