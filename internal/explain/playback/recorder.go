@@ -20,6 +20,8 @@ type Recorder struct {
 	clients *clients
 	events  int      // the number of domain events at the last sample
 	next    sim.Time // when the next sample is due
+	// streams are the partitions that are shown, as they were at the last sample. The test messages that follow would prolong a split brain.
+	streams []result.PictureStream
 }
 
 // Record starts to record a run whose load is about to start.
@@ -43,9 +45,15 @@ func (r *Recorder) Poll() {
 
 // Stop takes the last sample.
 func (r *Recorder) Stop() {
-	if r != nil {
-		r.sample()
-		r.World.K.After = nil
+	if r == nil {
+		return
+	}
+	r.sample()
+	r.World.K.After = nil
+
+	h := r.Driver.History()
+	for i, part := range h.Parts()[:min(len(h.Parts()), maxPartitions)] {
+		r.streams = append(r.streams, r.stream(part.Name, part.Stream, int32(i)-int32(h.Part(part.Stream, 0))))
 	}
 }
 
@@ -90,11 +98,11 @@ func (r *Recorder) Picture(o Outcome) *result.Picture {
 	h := r.Driver.History()
 	p := r.newPicture(r.clients.result(), o.Timeline)
 	p.Troubles, p.Harms, p.Messages = r.troubles(), r.harms(&o), r.messages(&o)
-	shown := h.Parts()[:min(len(h.Parts()), maxPartitions)]
+	shown := h.Parts()[:len(r.streams)]
 	p.StreamsOmitted = len(h.Parts()) - len(shown)
 	dueMessages, positions := r.dueMessages(&o, len(shown)), r.positions()
 	for i, part := range shown {
-		stream := r.stream(part.Name, part.Stream, int32(i)-int32(h.Part(part.Stream, 0)))
+		stream := r.streams[i]
 		stream.Of, stream.Queue, stream.Gaps = h.Streams[part.Stream].Name, r.isQueue(i), gaps(dueMessages[i])
 		p.Streams = append(p.Streams, stream)
 		due, consumed := r.dueBySample(dueMessages[i]), make([]int64, len(r.times))
