@@ -301,7 +301,8 @@ func (b *builder) subscriber(name string) i18n.Text {
 func (b *builder) shortPause(r *result.Result) {
 	gaps := slices.DeleteFunc(slices.Clone(r.Outages), func(o result.Outage) bool { return o.Kind != "write" || o.Scope != "full" || o.Open })
 	pauses := slices.DeleteFunc(slices.Clone(gaps), func(o result.Outage) bool { return o.Fault == "" })
-	if r.Ledger == nil || len(pauses) == 0 || slices.ContainsFunc(r.Incidents, func(in result.Incident) bool { return in.Side == result.WriteSide }) {
+	isOfLoad := func(in result.Incident) bool { return in.Side == result.WriteSide && !in.IsFinalSend() }
+	if r.Ledger == nil || len(pauses) == 0 || slices.ContainsFunc(r.Incidents, isOfLoad) {
 		return
 	}
 	longest := slices.MaxFunc(pauses, func(x, y result.Outage) int { return (x.To - x.From).Cmp(y.To - y.From) })
