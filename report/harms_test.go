@@ -33,10 +33,10 @@ func TestEachTopicHasItsOwnCause(t *testing.T) {
 		{Kind: result.HarmLost, Count: 90, Partitions: []string{"a/logs-0", "a/logs-1"}, Reasons: because("unflushed", 0)},
 	}
 	require.Contains(t, screenOf(t, r),
-		"90 messages were lost (acknowledged then, in logs): unflushed. 0.0 s 3 messages were lost (written then, in audit): truncated. Details")
+		"90 messages were lost (acknowledged then, in logs): unflushed. 0.0 s 3 messages were lost (acknowledged then, in audit): truncated. Details")
 
 	r.Load.Streams = 1
-	require.Contains(t, screenOf(t, r), "90 messages were lost (acknowledged then): unflushed. 0.0 s 3 messages were lost (written then): truncated.")
+	require.Contains(t, screenOf(t, r), "90 messages were lost (acknowledged then): unflushed. 0.0 s 3 messages were lost (acknowledged then): truncated.")
 }
 
 func TestAFailedExpectationGetsItsCause(t *testing.T) {

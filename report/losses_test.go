@@ -67,7 +67,7 @@ func TestALineClaimsOnlyWhatIsKnownOfItsOwnMessages(t *testing.T) {
 	h.Reasons = []result.Reason{
 		{Rule: "a", Text: result.Text{En: "a"}, Count: 80}, {Rule: "b", Text: result.Text{En: "b"}, From: result.Int(50), To: result.Int(50), Count: 20},
 	}
-	require.Contains(t, screenOf(t, r), "80 messages were lost (acknowledged then): a. 50.0 s 20 messages were lost (written then): b.")
+	require.Contains(t, screenOf(t, r), "80 messages were lost (acknowledged then): a. 50.0 s 20 messages were lost (acknowledged then): b.")
 }
 
 func TestEachGroupThatSkipsHasItsLine(t *testing.T) {
@@ -77,7 +77,7 @@ func TestEachGroupThatSkipsHasItsLine(t *testing.T) {
 		{Kind: result.HarmSkipped, Subscriber: "b", Count: 30, Reasons: because("reset", 0)},
 	}
 	require.Contains(t, screenOf(t, r),
-		"40 messages were skipped (acknowledged then, for group a): reset. 0.0 s 30 messages were skipped (written then, for group b)")
+		"40 messages were skipped (acknowledged then, for group a): reset. 0.0 s 30 messages were skipped (acknowledged then, for group b)")
 
 	r.Model, r.Harms = "rabbitmq", r.Harms[:1]
 	r.Ledger.Reads = []result.ReadOutcomes{{Subscriber: "a"}, {Subscriber: "b"}}

@@ -15,6 +15,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/gate"
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/testutil/exempt"
@@ -219,8 +220,8 @@ func checkDefaultReport(t *testing.T, original *result.File) {
 		words := strings.Join(strings.Fields(rendered(t, "table", &f, "en")), " ")
 		for _, r := range f.Results {
 			if found := impact.Select(r, []*result.Result{r}); len(found) > 0 && found[0].Rank == impact.RankLoss {
-				kind := found[0].Harm
-				require.Contains(t, words, r.System+": "+impact.Describe(kind, impact.Count(r, kind)).En)
+				count := i18n.Number(impact.Count(r, found[0].Harm))
+				require.Regexp(t, regexp.QuoteMeta(r.System)+`: ([^:;]*, )?`+count+` (rejected )?messages? (was|were) `, words)
 			}
 		}
 	}

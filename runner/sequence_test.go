@@ -171,7 +171,7 @@ func TestSequencesTellTheFateOfAMessage(t *testing.T) {
 		{"offsets-lost", "p0-30", []string{"Fault, since 5.0 s", "power returns to broker-1, broker-2 and broker-3", "Skipped", "auto.offset.reset"}, "lost"},
 		{"unclean-election", "p0-40", []string{"30.255524 broker-1 no longer has message A in pay-0: truncated", "but lost", "unclean"}, "Expired"},
 		{"unclean-election", "p0-65", []string{"has processed", "Out of order"}, "lost"},
-		{"erased", "p0-80", []string{"has processed", "19.632048 broker-a-0 no longer has message A in a/pay-0: the log diverges", "erased"}, "but lost"},
+		{"erased", "p0-80", []string{"has processed", "19.632048 broker-a-0 no longer has message A in a/pay-0: the log diverges", "Lost after delivery"}, "but lost"},
 		{"dead-letter", "p0-4", []string{"%DLQ%", "Skipped", "dead-letter queue"}, "has processed"},
 		{"unknown-send", "p0-11", []string{"with an unknown outcome: Remoting", "Outcome unknown", "the cluster still has"}, "A, A"},
 		{"drop-head", "p0-5", []string{"5.071436 n1 no longer has", "Expired or deleted", "x-max-length=5"}, "lost"},
@@ -235,7 +235,7 @@ func TestStepsBeforeAHarm(t *testing.T) {
 
 		"requeued-out-of-order": `(?s)fails to process message A.*has processed message B.*has processed message A.*Out of order`,
 		"new-partition-skipped": `(?s)^\S+ Earlier, at 3\.0 s: [^\n]*partitions.*appends message A to orders-1.*Skipped`,
-		"promoted-slave":        `(?s)loses its disk.*12\.0+ Operation: .*broker-a-1 is now the master.*erased`,
+		"promoted-slave":        `(?s)loses its disk.*12\.0+ Operation: .*broker-a-1 is now the master.*Lost after delivery`,
 	} {
 		sc := followedScenario(t, scenario)
 		s, err := Follow(t.Context(), sc, sc.Systems[0], sc.Seed, result.Selection{First: result.FirstHarmed, Count: 1})

@@ -31,7 +31,7 @@ func checkNotGreen(t *testing.T, r *result.Result, objection string) {
 	assert.Regexp(t, objection, impact.Objections(r))
 	assert.NotContains(t, renderSession(t, r, "markdown"), "✅")
 	assert.NotContains(t, renderSession(t, r, "html"), `class="badge pass"`)
-	assert.Contains(t, renderSession(t, r, "junit"), "Not all clear")
+	assert.Contains(t, renderSession(t, r, "junit"), "Problems: ")
 }
 
 // joinRequests are the first request of a member of the group billing, in each protocol.
@@ -163,7 +163,7 @@ func TestALogThatIsDestroyedAfterConsumptionIsNotGreen(t *testing.T) {
 				k.inject(fault + " duration=1s")
 			})
 
-			checkNotGreen(t, r, "5 messages erased after consumption")
+			checkNotGreen(t, r, "5 messages lost after delivery")
 		})
 	}
 }

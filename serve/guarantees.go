@@ -53,7 +53,7 @@ func Missing(r *result.Result) []result.Harm {
 func (s *Server) Missing(r *result.Result) []result.Harm { return s.stage.notAllowed(Missing(r)) }
 
 // Problems lists what keeps the report of this session from being all clear, unless Options.AllowLoss accepts it.
-// Besides what is Missing, that can be messages that were erased after consumption or that an interrupted subscriber
+// Besides what is Missing, that can be messages that were lost after delivery or that an interrupted subscriber
 // missed, and clients that never returned.
 func (s *Server) Problems(r *result.Result) []result.Objection { return s.stage.problems(r) }
 

@@ -186,9 +186,9 @@ func checkGreen(t *testing.T, runs []observation, file *result.File) {
 	for _, o := range runs {
 		harms := slices.Concat(o.findUndelivered(), o.exited)
 
-		// Writes may resume after the load has ended. That is no problem, but the table must not pass their downtime off as over.
-		writes, _ := impact.MeasureService(o.Result, result.WriteSide)
-		if !writes.Stopped.Open && !writes.Down.Open && !writes.Slow.Open {
+		// Writes may resume after the load has ended. That is no problem, but the report has to have their downtime up to that end.
+		lasts := func(in result.Incident) bool { return in.Side == result.WriteSide && (impact.IsOpen(&in) || in.To >= o.Window[1]) }
+		if !slices.ContainsFunc(o.Incidents, lasts) {
 			harms = append(harms, o.findStoppedProducers()...)
 		}
 		if o.Stuck != "" {

@@ -212,7 +212,7 @@ func isExplained(from, to result.Number, reasons []result.Reason) bool {
 func (x *extractor) addEvents(story []result.Moment) {
 	for _, m := range story {
 		if x.report == "" || (!m.Minor && x.prints(m.Text.En)) {
-			x.add(Fact{"event": {m.Kind}, "host": {m.Host}, "at": format(m.T), "text": {m.Sentence().En}})
+			x.add(Fact{"event": {m.Kind}, "host": {m.Host}, "at": format(m.T), "text": {strings.TrimSuffix(m.Sentence().En+"; "+m.Details.En, "; ")}})
 		}
 	}
 }
