@@ -104,3 +104,14 @@ func TestATableCoversAllSeedsOfTheCommand(t *testing.T) {
 	require.Equal(t, []uint64{2, 1}, f.Results[1].Advice[0].Seeds)
 	require.Equal(t, f.Results[0].Advice[0].With, f.Results[1].Advice[0].With)
 }
+
+func TestNoQuorumQueueIsRecommendedOnTwoNodes(t *testing.T) {
+	for selector, want := range map[string]bool{"n1": false, "primary": true} {
+		sc := inline(t, `{name: s, duration: 30s, workload: {producerRate: 5}, systems: {rabbitmq: {version: "4.2", nodes: 2}},
+  faults: [{at: 5s, duration: 15s, action: kill, selector: `+selector+`}]}`)
+		r := run(t, Options{Scenarios: sc, Advice: SomeAdvice}).Results[0]
+		set := slices.Concat(r.Advice, r.Rejected)[0].Set
+		require.Equal(t, want, slices.Contains(set, "rabbitmq.queue.x-queue-type=quorum"), set)
+		require.Equal(t, want, slices.Contains(set, "rabbitmq.nodes=3"), set)
+	}
+}

@@ -22,11 +22,11 @@ func (t *table) recommend() (setup models.Cure) {
 	return t.reduce(setup)
 }
 
-// addMitigations adds to the recommended setup the settings that have helped, since a run can have several causes. A cause of
+// addMitigations adds to the recommended setup the settings of some rows, since a run can have several causes. A cause of
 // a loss adds its first setting even if that did not help alone: the messages that it saves can be lost to the next cause.
-func (t *table) addMitigations(setup models.Cure, causes []cause) models.Cure {
+func (t *table) addMitigations(setup models.Cure, rows []row, causes []cause) models.Cure {
 	var list []models.Cure
-	for _, r := range t.helpful {
+	for _, r := range rows {
 		list = append(list, r.Cure)
 	}
 	for _, c := range causes {

@@ -85,7 +85,7 @@ func Tabulate(subject Subject, full bool) (helpful, rejected []result.Advice) {
 		t.tryCauses(causes, recommended)
 	}
 	slices.SortStableFunc(t.helpful, func(a, b row) int { return rank(a.Cure) - rank(b.Cure) })
-	t.try(t.addMitigations(recommended, causes), t.figures, append([]row{t.unchanged}, t.helpful...))
+	t.tryTogether(recommended, causes)
 	if len(t.helpful)+len(t.rejected) == 0 {
 		t.showInVain(recommended)
 	}
@@ -134,6 +134,15 @@ func (t *table) tryCauses(causes []cause, recommended models.Cure) {
 				break
 			}
 		}
+	}
+}
+
+// tryTogether adds the row of the recommended setup. That may prevent the loss which a rejected change brings alone, so those
+// changes get a second chance with it.
+func (t *table) tryTogether(recommended models.Cure, causes []cause) {
+	rivals := append([]row{t.unchanged}, t.helpful...)
+	if len(t.rejected) == 0 || !t.try(t.addMitigations(recommended, slices.Concat(t.helpful, t.rejected), causes), t.figures, rivals) {
+		t.try(t.addMitigations(recommended, t.helpful, causes), t.figures, rivals)
 	}
 }
 
@@ -201,6 +210,12 @@ func (r row) improves(other row, f impact.Figure) bool { return f.Improves(other
 // beats reports whether a row improves on another in one of some figures.
 func (r row) beats(other row, figures []impact.Figure) bool {
 	return slices.ContainsFunc(figures, func(f impact.Figure) bool { return r.improves(other, f) })
+}
+
+// recovers reports whether the cluster and its clients do so with every seed.
+func (r row) recovers() bool {
+	isStuck := slices.ContainsFunc(r.runs, func(run *result.Result) bool { return run.Stuck != "" })
+	return !isStuck && !r.worst.Writes.Unrecovered && !r.worst.Reads.Unrecovered
 }
 
 // addsLoss reports whether a row brings a new loss. Skipping the messages that a consumer could never process is none.
@@ -283,8 +298,7 @@ func (t *table) describe(r row) result.Advice {
 	for _, run := range r.runs {
 		a.Seeds = append(a.Seeds, run.Seed)
 	}
-	isStuck := func(run *result.Result) bool { return run.Stuck != "" }
-	a.Stuck = slices.ContainsFunc(r.runs, isStuck) && !slices.ContainsFunc(t.unchanged.runs, isStuck)
+	a.Stuck = !r.recovers() && t.unchanged.recovers()
 
 	// The table has no column for a lower throughput, unless it comes from failed sends.
 	before, after := t.Result.Metrics, r.runs[0].Metrics

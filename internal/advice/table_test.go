@@ -128,7 +128,12 @@ func TestTheRowsOfATable(t *testing.T) {
 			outcomes: map[string]outcome{"a=1": {skipped: 1}, "a=2": {down: 20}},
 			want:     []string{"a=2", "-a=1"},
 		},
-		"nor is one that raises a loss": {
+		"the recommended setup can prevent the loss of another change": {
+			own: outcome{down: 30}, named: "a", candidates: []models.Cure{against("a=1")}, recommended: []models.Cure{against("r=1")},
+			outcomes: map[string]outcome{"a=1": {skipped: 2}, "r=1 a=1": {down: 5}},
+			want:     []string{"r=1 a=1", "-a=1"},
+		},
+		"a larger loss is no fix": {
 			own: outcome{down: 30, lost: 1500}, named: "a", candidates: []models.Cure{against("a=1")},
 			outcomes: map[string]outcome{"a=1": {lost: 2345}},
 			want:     []string{"-a=1"},

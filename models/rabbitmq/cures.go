@@ -116,6 +116,9 @@ func (c *Cluster) Harden() []models.Cure {
 func (c *Cluster) Recommended() []models.Cure {
 	quorum := c.quorumQueues(nil).Plus(onDisk("queue.durable=true"), c.upgradeForQuorum())
 	servers := models.Mitigation(nil, costOfNodes, "nodes=3").If(len(c.nodes) < 3)
+	if len(c.nodes) == 2 { // a quorum of two members survives the failure of neither
+		quorum = quorum.Plus(servers)
+	}
 	return []models.Cure{quorum, servers, c.publisherConfirms(), onDisk("producer.delivery_mode=2"), c.shorterHeartbeat(), interruptPublish(), c.otherNodes()}
 }
 

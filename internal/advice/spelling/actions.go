@@ -13,6 +13,7 @@ var actions = map[string]i18n.Msg{
 	"blocking=false":                 "processing messages on another thread than the connection's",
 	"confirms=true":                  "using publisher confirms",
 	"declare=reconnect":              "declaring the queue again after each reconnection",
+	"group.instance.id=member":       "a unique group.instance.id for each consumer",
 	"interrupt_blocked_publish=true": "closing the connection when a publish blocks",
 	"mode=acting-master":             "acting masters (enableSlaveActingMaster=true, and supportActingMaster=true on the NameServers)",
 	"mode=controller":                "controller mode (enableControllerMode=true)",
