@@ -20,14 +20,14 @@ func TestALossLineSaysWhichMessages(t *testing.T) {
 	corrupted.Clients = []string{"consumer-0"}
 
 	for want, harms := range map[string][]result.Harm{
-		"1–9 s 20 messages were lost (during 1.0–2.0 s and 5–9 s, no longer stored)":        {lost(5, 9, gone), lost(1, 2, gone)},
-		"up to 2 s 10 messages were lost (acknowledged then, no longer stored)":             {lost(-4, 2, gone)},
-		"3.0 s 10 messages were lost (acknowledged then, still on a disk but not readable)": {lost(3, 3, result.Storage{Stranded: 10})},
-		"3.0 s 10 messages were lost (acknowledged then)":                                   {lost(3, 3, result.Storage{})},
-		"3.0–4.0 s 10 messages were skipped (acknowledged then, still stored)":              {skipped},
-		"3.0–4.0 s 10 messages were corrupted":                                              {corrupted},
-		"no downtime 10 messages were corrupted":                                            {undelivered},
-		"4 of them still on a disk but not readable, 6 of them no longer stored)":           {lost(3, 3, result.Storage{Stranded: 4, Gone: 6})},
+		"1–9 s 20 messages were lost (acknowledged during 1.0–2.0 s and 5–9 s, no longer stored)": {lost(5, 9, gone), lost(1, 2, gone)},
+		"up to 2 s 10 messages were lost (acknowledged then, no longer stored)":                   {lost(-4, 2, gone)},
+		"3.0 s 10 messages were lost (acknowledged then, still on a disk but not readable)":       {lost(3, 3, result.Storage{Stranded: 10})},
+		"3.0 s 10 messages were lost (acknowledged then)":                                         {lost(3, 3, result.Storage{})},
+		"3.0–4.0 s 10 messages were skipped (acknowledged then, still stored)":                    {skipped},
+		"3.0–4.0 s 10 messages were corrupted":                                                    {corrupted},
+		"no downtime 10 messages were corrupted":                                                  {undelivered},
+		"4 of them still on a disk but not readable, 6 of them no longer stored)":                 {lost(3, 3, result.Storage{Stranded: 4, Gone: 6})},
 	} {
 		r := draw{}.result(1)
 		r.Harms = harms

@@ -160,6 +160,7 @@ func (s *share) word(r *result.Result, kind result.HarmKind) (line result.BlockL
 	if len(s.periods) > 0 {
 		line.Figure = wordPeriod(s.findPeriod())
 	}
+	isOfAcks := slices.Contains(impact.Undelivered, kind) || kind == result.HarmDiscarded
 	if n := len(s.periods); n > maxNames {
 		times = i18n.Textf("in %d periods", n)
 	} else if n > 1 {
@@ -168,13 +169,16 @@ func (s *share) word(r *result.Result, kind result.HarmKind) (line result.BlockL
 			list = append(list, wordPeriod(p))
 		}
 		times = i18n.Textf("during %s", i18n.List(list))
-	} else if n == 1 && (slices.Contains(impact.Undelivered, kind) || kind == result.HarmDiscarded) {
-		times = i18n.T("acknowledged then")
-		if s.harm.Unconfirmed() {
-			times = i18n.T("sent then")
-		}
+	} else if n == 1 && isOfAcks {
+		times = i18n.T("then")
 	}
-
+	if isOfAcks && !times.IsZero() {
+		format := i18n.Msg("acknowledged %[1]s")
+		if s.harm.Unconfirmed() {
+			format = "sent %[1]s"
+		}
+		times = i18n.Textf(format, times)
+	}
 	line.What = i18n.Chain(brackets, wordHarm(r, kind, s.Count), i18n.Chain(comma, times, topics, s.wordGroup(r), s.wordStorage()))
 	line.Cause = s.wordCause()
 	return line
