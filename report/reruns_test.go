@@ -49,7 +49,9 @@ func TestTheTableOfReruns(t *testing.T) {
 		},
 		"x=1 7 0 0 s 0 s Not recommended: it brings a new or larger loss.": {Without: outage, With: harmed("skipped", 7)},
 		"x=1 0 0 50 s 0 s These recommended settings do not help here.":    {Without: outage, With: outage, TradeOff: result.Text{En: "it is slower"}},
-		"what if lost failed writes reads x=1 (write_downtime: 50.0 s → 7": {For: "write_downtime", Before: result.Int(50), Worst: result.Int(7)}, // of an early release
+
+		// An early release recorded only one metric.
+		"what if lost failed writes reads x=1 (write_downtime: 50.0 s → 7": {For: "write_downtime", Before: result.Int(50), Worst: result.Int(7)},
 	} {
 		require.Contains(t, screenOf(t, withRerun(a)), want)
 	}
@@ -63,7 +65,8 @@ func TestReadsWithoutAConsumerHaveNoFigure(t *testing.T) {
 
 func TestACostIsPrintedOnce(t *testing.T) {
 	r := withRerun(result.Advice{For: "lost", Without: harmed("lost", 9), TradeOff: result.Text{En: "it is slower"}})
-	r.Advice = append(r.Advice, result.Advice{For: "lost", Set: []string{"y=1"}, Without: harmed("lost", 9), TradeOff: result.Text{En: "it is larger; it is slower"}})
+	both := result.Text{En: "it is larger; it is slower"}
+	r.Advice = append(r.Advice, result.Advice{For: "lost", Set: []string{"y=1"}, Without: harmed("lost", 9), TradeOff: both})
 	require.Contains(t, screenOf(t, r), "Cost: it is slower. y=1 0 0 0 s 0 s Cost: it is larger; the costs above.")
 }
 

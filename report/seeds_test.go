@@ -73,7 +73,8 @@ func TestACellIsTheRangeOverAllSeeds(t *testing.T) {
 			[]draw{{}, {lost: 97}, {}}, "0–97 0",
 			"97 messages were lost with --seed 2; there was no downtime --seed 2 0.0 s, 97 messages were lost (acknowledged then): the slave lacked them.",
 		},
-		{[]draw{{lost: 5}, {}, {}}, "0–5 0", "5 messages were lost; there was no downtime 0.0 s 5 messages were lost (acknowledged then): the slave lacked them. Details"},
+		{[]draw{{lost: 5}, {}, {}}, "0–5 0",
+			"5 messages were lost; there was no downtime 0.0 s 5 messages were lost (acknowledged then): the slave lacked them. Details"},
 		{
 			[]draw{{lost: 5}, {lost: 80}}, "5–80 0",
 			"5 messages were lost; there was no downtime 0.0 s 5 messages were lost (acknowledged then): the slave lacked them. --seed 2 80 messages were lost. Details",

@@ -15,7 +15,11 @@ type endState struct {
 	needsRepair bool
 }
 
+// readEndState returns the present state, or that from before the final sends if they have begun.
 func (x *execution) readEndState() *endState {
+	if x.end != nil {
+		return x.end
+	}
 	return &endState{x.cluster.Metrics(), x.cluster.Promises(), x.needsRepair()}
 }
 

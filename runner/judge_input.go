@@ -28,10 +28,7 @@ func (x *execution) whyDropped(id sim.MsgID) string {
 func (x *execution) input() *checker.Input {
 	load := &x.load
 	resources := x.resources()
-	end := x.end
-	if end == nil {
-		end = x.readEndState()
-	}
+	end := x.readEndState()
 	in := &checker.Input{
 		History: x.driver.History(), Warmup: load.Warmup, Duration: load.Duration, Ended: x.ended - x.origin,
 		Random:          x.how.random,

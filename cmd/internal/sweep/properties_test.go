@@ -16,7 +16,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
@@ -187,7 +186,9 @@ func checkGreen(t *testing.T, runs []observation, file *result.File) {
 		harms := slices.Concat(o.findUndelivered(), o.exited)
 
 		// Writes may resume after the load has ended. That is no problem, but the report has to have their downtime up to that end.
-		lasts := func(in result.Incident) bool { return in.Side == result.WriteSide && (impact.IsOpen(&in) || in.To >= o.Window[1]) }
+		lasts := func(in result.Incident) bool {
+			return in.Side == result.WriteSide && (in.Open || in.Quiet > 0 || in.To >= o.Window[1])
+		}
 		if !slices.ContainsFunc(o.Incidents, lasts) {
 			harms = append(harms, o.findStoppedProducers()...)
 		}

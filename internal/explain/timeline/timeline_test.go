@@ -306,8 +306,10 @@ func TestIncidents(t *testing.T) {
 			in.Reasons = []result.Reason{reason(10, 15, "a slow link", "", ""), reason(15, 22, "a slow disk", "", ""), reason(22, 30, "a slow link", "", "")}
 			in.Reasons[1].Blocker = "disk-slow"
 		},
-		"30.0 writes to t0-1 (1 of 3 partitions) resume after 20.0 s of downtime":                     func(in *result.Incident) { in.PartitionsOf = 3 },
-		"30.0 writes by producer-1 resume after 20.0 s of downtime":                                   func(in *result.Incident) { in.Clients, in.ClientsOf = []string{"producer-1"}, 2 },
+		"30.0 writes to t0-1 (1 of 3 partitions) resume after 20.0 s of downtime": func(in *result.Incident) { in.PartitionsOf = 3 },
+		"30.0 writes by producer-1 resume after 20.0 s of downtime": func(in *result.Incident) {
+			in.Clients, in.ClientsOf = []string{"producer-1"}, 2
+		},
 		"10.0 writes are down for at least 20.0 s and have not recovered by the end of the last send": func(in *result.Incident) { in.Open = true },
 		"10.0 reads lag for 20.0 s: 1,200 messages wait up to 4.0 s": func(in *result.Incident) {
 			in.Side, in.Kind, in.Messages, in.LongestWait = result.ReadSide, result.Lagging, 1200, result.Int(4)
