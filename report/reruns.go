@@ -58,6 +58,7 @@ func (t *table) composeReruns(r *result.Result) *rerunTable {
 		for _, c := range columns {
 			cells = append(cells, i18n.Number(worst.Harms[c.Key()].Whole()))
 		}
+		worst.Reads.Unrecovered = worst.Reads.Unrecovered || (worst.Reads.Stopped.Open && worst.Writes.Unrecovered) // as the heading says
 		reads := t.wordService(worst.Reads)
 		if _, isMeasured := impact.MeasureService(r, result.ReadSide); !isMeasured && worst.Reads == (result.Service{}) { // no consumer ran
 			reads = "-"
