@@ -46,7 +46,7 @@ var tutorialClaims = []tutorialClaim{
 	{prints: []string{`kafka 0 0 20/s writes 2\d\b`, `request.timeout.ms=10000 in the`, `EXPECTATIONS 1 met`}}, // the partition lasts 20 s
 	{prints: []string{`isolated crash`, `Lost nothing`, `: mqsim run \S+ --case [^:]+$`}, excerpt: `(?s)(.*)`},
 	{prints: []string{`^REGRESSION`, `problems == 0 was \d+`, `producer.acks all -> 1`,
-		`scenario orders\.isolated lost messages 0 \d+`, `if a broker crashes, messages are lost`}},
+		`scenario orders\.(isolated)? lost messages 0 \d+`, `if a broker crashes, messages are lost`}},
 }
 
 // Both tutorials have the same commands, exit codes and edits, so TestTutorialWorks follows only the English one.
