@@ -23,14 +23,15 @@ func (t *table) recommend() (setup models.Cure) {
 }
 
 // addMitigations adds to the recommended setup the settings of some rows, since a run can have several causes. A cause of
-// a loss adds its first setting even if that did not help alone: the messages that it saves can be lost to the next cause.
+// a remaining loss adds its first setting even if that did not help alone: the messages that it saves can be lost to the next cause.
 func (t *table) addMitigations(setup models.Cure, rows []row, causes []cause) models.Cure {
 	var list []models.Cure
 	for _, r := range rows {
 		list = append(list, r.Cure)
 	}
 	for _, c := range causes {
-		if !c.figure.IsLoss() || c.isGeneral || slices.ContainsFunc(list, c.isAddressedBy) {
+		isEnded := slices.ContainsFunc(t.helpful, func(r row) bool { return r.credited.Harms[c.figure.Key()] == 0 })
+		if !c.figure.IsLoss() || c.isGeneral || isEnded || slices.ContainsFunc(list, c.isAddressedBy) {
 			continue
 		}
 		own := c.selectMitigations(t.Candidates)

@@ -111,7 +111,7 @@ func (c *Cluster) Cures() []models.Cure {
 		models.Mitigation(append([]string{"duplicates"}, loss...), costOfClean, "broker.enableElectUncleanMaster=false").
 			For("skipped").If(mode == "controller"),
 		withSendOK(waitForDisk).Given("unsynced-page-cache", "process-buffer", "flushDiskType=ASYNC_FLUSH", "#8539"),
-		allAck.If(mode == "controller"),
+		allAck.For("lost", "skipped", "discarded").If(mode == "controller"),
 		withSendOK(c.withAllAck(models.Mitigation(loss, costOfMinInSync, "broker.minInSyncReplicas=2")).Plus(secondSlave.If(slaves == 1))).
 			If(mode == "controller" && slaves > 0 && set.Int(models.Broker, "minInSyncReplicas") < 2),
 		withSendOK(models.Mitigation(loss, costOfSyncMaster, "broker.inSyncReplicas=2").Named("sync-master").Noting(groupSize)).
