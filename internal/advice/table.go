@@ -90,11 +90,12 @@ func Tabulate(subject Subject, full bool) (helpful, rejected []result.Advice) {
 		t.showInVain(recommended)
 	}
 
-	// The first row is the one that the web UI and "Try the fix" apply, so those that lower a loss come first.
+	// The first row is the one that the web UI and "Try the fix" apply, so it lowers a loss if any does.
 	losses := sliceutil.Filter(t.figures, impact.Figure.IsLoss)
-	first := sliceutil.Filter(t.helpful, func(r row) bool { return r.beats(t.unchanged, losses) })
-	rest := sliceutil.Filter(t.helpful, func(r row) bool { return !r.beats(t.unchanged, losses) })
-	for _, r := range append(first, rest...) {
+	if i := slices.IndexFunc(t.helpful, func(r row) bool { return r.beats(t.unchanged, losses) }); i > 0 {
+		t.helpful = slices.Concat(t.helpful[i:i+1], t.helpful[:i], t.helpful[i+1:])
+	}
+	for _, r := range t.helpful {
 		helpful = append(helpful, t.listEffects(r)...)
 	}
 	for i, r := range t.rejected {
