@@ -31,7 +31,7 @@ type Cure struct {
 	Together bool
 	// Drops says that it gives up the messages that a consumer always fails to process, so skipping them is no new loss.
 	Drops bool
-	// LastResort says that it is tried only after the other mitigations, as it only adds capacity or gives up a guarantee.
+	// LastResort says that it is tried only after the other mitigations, as it only adds capacity or costs much.
 	LastResort bool
 	// RaisesLimit says that it only moves a limit beyond what the run needs.
 	RaisesLimit bool

@@ -104,7 +104,7 @@ func (c cause) selectMitigations(candidates []models.Cure) []models.Cure {
 	return list
 }
 
-// rank puts the mitigations that remove a cause before those that only raise a limit, add capacity or give up a guarantee.
+// rank puts the mitigations that remove a cause before those that only raise a limit or are a last resort.
 func rank(m models.Cure) int {
 	if m.RaisesLimit || m.LastResort {
 		return 1

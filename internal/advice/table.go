@@ -85,8 +85,8 @@ func Tabulate(subject Subject, full bool) (helpful, rejected []result.Advice) {
 		t.tryCauses(causes, recommended)
 	}
 	slices.SortStableFunc(t.helpful, func(a, b row) int { return rank(a.Cure) - rank(b.Cure) })
-	t.tryTogether(recommended, causes)
-	if len(t.helpful)+len(t.rejected) == 0 {
+	if full || slices.ContainsFunc(t.figures, isGrave) {
+		t.tryTogether(recommended, causes)
 		t.showInVain(recommended)
 	}
 
@@ -137,6 +137,9 @@ func (t *table) tryCauses(causes []cause, recommended models.Cure) {
 		}
 	}
 }
+
+// isGrave reports whether a figure is one that the recommended setup is for: a loss, downtime or failed sends.
+func isGrave(f impact.Figure) bool { return f.Rank <= impact.RankFailed }
 
 // tryTogether adds the row of the recommended setup. That may prevent the loss which a rejected change brings alone, so those
 // changes get a second chance with it.
@@ -189,6 +192,10 @@ func (t *table) try(m models.Cure, figures []impact.Figure, rivals []row) bool {
 	if !slices.ContainsFunc(figures, improvesWorstSeed) {
 		return false
 	}
+	m, ok := t.guardAgainstPause(m)
+	if !ok {
+		return false
+	}
 	r, ok := t.rerun(m)
 	if !ok || slices.ContainsFunc(rivals, func(rival row) bool { return !r.beats(rival, figures) }) {
 		return false
@@ -198,11 +205,8 @@ func (t *table) try(m models.Cure, figures []impact.Figure, rivals []row) bool {
 		t.rejected = append(t.rejected, r)
 		return false
 	}
-	r, ok = t.guardAgainstPause(r)
-	if ok {
-		t.helpful = append(t.helpful, r)
-	}
-	return ok
+	t.helpful = append(t.helpful, r)
+	return true
 }
 
 // improves reports whether a row has clearly less of a figure than another.
@@ -243,7 +247,7 @@ func (t *table) rerun(m models.Cure) (r row, ok bool) {
 
 // showInVain adds the recommended setup to a table without rows. It tells the reader that the setup is not what matters.
 func (t *table) showInVain(recommended models.Cure) {
-	if len(recommended.Set) == 0 {
+	if len(t.helpful)+len(t.rejected) > 0 || len(recommended.Set) == 0 {
 		return
 	}
 	r, ok := t.rerun(recommended)
@@ -262,26 +266,22 @@ func (t *table) showInVain(recommended models.Cure) {
 const failoverTime = 2 * sim.Second
 
 // guardAgainstPause checks what a shorter failure detector costs: a pause that was harmless now causes a failover, and the
-// broker that resumes may still act as the leader. If that loses messages, the row needs its companion.
-func (t *table) guardAgainstPause(r row) (guarded row, ok bool) {
+// broker that resumes may still act as the leader. If that loses messages, the change needs its companion.
+func (t *table) guardAgainstPause(m models.Cure) (guarded models.Cure, ok bool) {
 	addsLoss := func(m models.Cure) bool {
 		return slices.ContainsFunc(m.Detections, func(detection sim.Time) bool {
 			return t.LosesInPause(m.Set, detection+failoverTime) && !t.LosesInPause(nil, detection+failoverTime)
 		})
 	}
-	if !addsLoss(r.Cure) {
-		return r, true
+	if !addsLoss(m) {
+		return m, true
 	}
-	if r.Companion == nil {
-		return r, false
+	if m.Companion == nil {
+		return m, false
 	}
 
-	both := t.reduce(r.Plus(*r.Companion))
-	if len(both.Set) == 0 || addsLoss(both) {
-		return r, false
-	}
-	guarded, ok = t.rerun(both)
-	return guarded, ok && guarded.beats(t.unchanged, t.figures) && !t.addsLoss(guarded)
+	guarded = t.reduce(m.Plus(*m.Companion))
+	return guarded, len(guarded.Set) > 0 && !addsLoss(guarded)
 }
 
 // describe returns a row as a result keeps it.

@@ -141,10 +141,6 @@ func (c *Cluster) Cures() []models.Cure {
 		// Without the defect, consumers wait for the route instead.
 		c.upgradeClients(down).Plus(polling).Given(rulePullOnClosedConnection.ID).If(elects),
 		avoid.For("write_downtime", "write_degraded").If(groups > 1),
-		// Giving up a guarantee hides the statuses that report its breach, so it is no mitigation for weak acknowledgements.
-		models.Mitigation(writes, "a power loss can then lose acknowledged messages that no other broker has",
-			"broker.flushDiskType=ASYNC_FLUSH").Named("flush").Given("broker.flushDiskType").Last().If(slaves > 0).
-			Noting("It helps only while the page cache absorbs the writes, as mqsim assumes. On a real machine, a slow disk can block them too."),
 		secondGroup,
 		models.Mitigation([]string{"read_lagging"}, "the consumers are no longer throttled", "consumer.pullInterval=0").Given("consumer.pullInterval"),
 		secondGroup.Plus(avoid).For("disk-full", "disk-slow"), // these cause no failover
@@ -156,8 +152,6 @@ func (c *Cluster) Cures() []models.Cure {
 			"mode=acting-master").Named("acting-master").Given("stale-route", "dead-connection").If(slaves > 0 && mode == "classic" && set.AtLeast("5.0")),
 		models.Mitigation(down, "it requires one more machine", "nameservers=2").
 			Given("server-down", "server-paused", "stale-route").If(set.Int(models.Topology, "nameservers") == 1),
-		models.Mitigation(writes, "messages that the slave has not received yet are lost with the master's disk",
-			"broker.brokerRole=ASYNC_MASTER").Named("sync-master").Given("broker.brokerRole").Last().If(synchronous && !elects),
 		controller.Plus(secondSlave.If(slaves == 0 || (slaves == 1 && set.Int(models.Broker, "inSyncReplicas") > 1))).Given(brokerFailed...).If(migrates),
 		leaveLedger,
 		// Producers that reach a new master sooner can have more messages skipped, which rules out the polls alone.
