@@ -144,7 +144,13 @@ func (b *tab) primaryCrash() {
 	require.Equal(t, "no message lost", b.texts(`[data-system="rabbitmq-classic"] .c-safe`))
 	require.Contains(t, b.texts("#changes .diff"), "→ 0")
 
-	b.await("#plan-note a[href^='https://']") // for the outage that the fix leaves
+	// Outages remain. A setting is offered before a migration.
+	b.await("#fix")
+	require.Contains(t, b.texts("#fix"), "Fix RocketMQ: ")
+	b.click("#fix")
+	b.Do(`mqsimPlay.seek(Infinity)`)
+	b.await("#fix")
+	require.True(t, b.has("#plan-note a[href^='https://']"))
 	require.Contains(t, b.texts("#fix"), "Migrate ")
 }
 

@@ -48,7 +48,7 @@ func TestThePageTellsALossOfOtherSeeds(t *testing.T) {
 	b.Do(`mqsimPlay.seek(Infinity)`)
 	b.await("#seeds .loss")
 	require.Regexp(t, `RabbitMQ: Over 3 seeds: .*lost 0–\d+.* lost \([12] of 3 seeds\), most with --seed \d+\. Cause: `, b.texts("#seeds"))
-	require.Regexp(t, `RabbitMQ: .*writes were down for [\d.]+ s`, b.texts(".block summary"), "the block of the report")
+	require.Regexp(t, `RabbitMQ: .*writes and reads did not recover`, b.texts(".block summary"), "the block of the report")
 	require.Equal(t, "none lost with this seed", b.texts(".c-kept"), "not green: writes do not recover")
 	require.Empty(t, b.Do(`mqsimPlay.errors().join()`))
 	require.Empty(t, b.Complaints)
