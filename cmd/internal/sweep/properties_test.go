@@ -16,6 +16,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
@@ -189,7 +190,8 @@ func checkGreen(t *testing.T, runs []observation, file *result.File) {
 		lasts := func(in result.Incident) bool {
 			return in.Side == result.WriteSide && (in.Open || in.Quiet > 0 || in.To >= o.Window[1])
 		}
-		if !slices.ContainsFunc(o.Incidents, lasts) {
+		writes, _ := impact.MeasureService(o.Result, result.WriteSide) // a stop can be a part of a longer incident
+		if !writes.Down.Open && !slices.ContainsFunc(o.Incidents, lasts) {
 			harms = append(harms, o.findStoppedProducers()...)
 		}
 		if o.Stuck != "" {
