@@ -12,7 +12,7 @@ const served = {
   /** @type {Change[]} the changes that have not reached the server */ unsent: [],
   /** @type {Promise<unknown>} settles after the last request */ queue: Promise.resolve(),
   /** @type {() => string} says why progress is not saved, in the present language */ problem: () => '',
-  takingOver: false, // the file does not have the browser's storage yet
+  takingOver: false, // the server has accepted the browser's storage, and may not have saved it yet
 };
 
 const isServed = () => page.engine instanceof HttpEngine;
@@ -33,9 +33,9 @@ export function showUnsaved() {
 async function sendChange(change) {
   try {
     await page.engine.remember(change);
+    if (change.browser) served.takingOver = true;
   } catch (e) {
     if (![400, 413].includes(e.cause)) throw e;
-    if (change.browser) served.takingOver = false; // the browser keeps what the file has not taken
   }
 }
 
@@ -74,8 +74,7 @@ export async function refreshProgress() {
 
 /** Reads the state when the page opens. The local server first takes over what the browser has stored. */
 export function loadProgress() {
-  served.takingOver = isServed() && !isStorageEmpty();
-  if (served.takingOver) served.unsent.push({browser: readStorage()});
+  if (isServed() && !isStorageEmpty()) served.unsent.push({browser: readStorage()});
   return refreshProgress();
 }
 

@@ -208,13 +208,16 @@ func (b *tab) practiseWithDamagedProgress() {
 	}
 }
 
-// practiseAfterARejectedChange stores more than the local server accepts. The browser keeps that, and practice goes on.
+// practiseAfterARejectedChange stores more than the local server accepts. The browser keeps that, also if an earlier
+// request succeeds meanwhile, and practice goes on.
 func (b *tab) practiseAfterARejectedChange() {
 	const key = "'mqsim-play-studied'"
 	b.Do(fmt.Sprintf(`localStorage.setItem(%s, 'a'.repeat(%d))`, key, maxRequest))
 	defer b.Do(`localStorage.removeItem(` + key + `)`)
 
 	require.NotEmpty(b.t, b.Do(`import('./progress.js').then(async progress => {
+		progress.refreshProgress();
+		await Promise.resolve(); // that request is under way
 		await progress.loadProgress();
 		const step = await progress.practise({today: new Date().toLocaleDateString('sv')});
 		return step.card.id;
