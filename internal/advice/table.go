@@ -29,8 +29,8 @@ const (
 
 // Subject is a finished run and the means to repeat it. A set has changes as in models.Cure.
 type Subject struct {
-	// Others has its other valid seeds, on which each change is rerun too.
 	Result *result.Result
+	// Others has its other valid seeds, on which each change is rerun too.
 	Others []*result.Result
 	// Candidates are in order of preference. Recommended has the parts of the broker's recommended setup.
 	Candidates, Recommended []models.Cure
@@ -262,15 +262,15 @@ func (t *table) showInVain(recommended models.Cure) {
 	t.rejected = append(t.rejected, r)
 }
 
-// failoverTime is how long a pause outlasts its detection, so that another broker has taken over when it ends.
-const failoverTime = 2 * sim.Second
+// FailoverTime is how long a pause outlasts its detection, so that another broker has taken over when it ends.
+const FailoverTime = 2 * sim.Second
 
 // guardAgainstPause checks what a shorter failure detector costs: a pause that was harmless now causes a failover, and the
 // broker that resumes may still act as the leader. If that loses messages, the change needs its companion.
 func (t *table) guardAgainstPause(m models.Cure) (guarded models.Cure, ok bool) {
 	addsLoss := func(m models.Cure) bool {
 		return slices.ContainsFunc(m.Detections, func(detection sim.Time) bool {
-			return t.LosesInPause(m.Set, detection+failoverTime) && !t.LosesInPause(nil, detection+failoverTime)
+			return t.LosesInPause(m.Set, detection+FailoverTime) && !t.LosesInPause(nil, detection+FailoverTime)
 		})
 	}
 	if !addsLoss(m) {

@@ -5,17 +5,14 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/advice"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
-	"github.com/mqsim/mqsim/sim"
 )
 
 // This file decides whether a candidate is recommended.
-
-// failoverTime is how long a pause outlasts its detection, so that another broker has taken over when it ends.
-const failoverTime = 2 * sim.Second
 
 // rejection is a mitigation that helps against a problem, and the new loss for which it is not recommended.
 type rejection struct {
@@ -146,7 +143,7 @@ func (s *study) findNewLoss(ctx context.Context, p problem, m *mitigation) (resu
 
 	failures := slices.DeleteFunc(slices.Clone(s.failures), func(f *failure) bool { return f.inherent })
 	for _, detection := range m.declared.Detections {
-		failures = append(failures, m.plan.briefFreeze(detection+failoverTime))
+		failures = append(failures, m.plan.briefFreeze(detection+advice.FailoverTime))
 	}
 	with, err := s.player.play(ctx, m.plan, failures...)
 	if err != nil {
