@@ -258,7 +258,7 @@ func (t *table) printReruns(reruns *rerunTable) {
 	width := min(t.width, rerunsWidth) - len(indent)
 
 	// The changes are broken between words here, since the grid would also break the name of a setting at its dots.
-	// If the figures leave too little room, a change stands above them.
+	// If the figures leave too little room, a change stands above them, and so does the title.
 	room := width - measureFigures(g)
 	above := make([]string, len(g.Rows))
 	for i, row := range g.Rows {
@@ -269,9 +269,12 @@ func (t *table) printReruns(reruns *rerunTable) {
 			above[i], row[0].Text = keepUnits(reruns.Rows[i].Cells[0]), ""
 		}
 	}
-	head, rows := g.Lines(width)
-
 	t.line()
+	if title := g.Columns[0].Title; layout.Columns(title) > room {
+		t.line(indent, g.Paint(title))
+		g.Columns[0].Title = ""
+	}
+	head, rows := g.Lines(width)
 	for _, line := range head {
 		t.line(indent, line)
 	}

@@ -57,6 +57,13 @@ func TestTheTableOfReruns(t *testing.T) {
 	}
 }
 
+func TestWideFiguresDoNotBreakTheTitle(t *testing.T) {
+	without := harmed("duplicates", 90)
+	without.Writes, without.Reads = down(9, 25), down(9, 25)
+	r := withRerun(result.Advice{For: "duplicates", Seeds: []uint64{1, 2, 3}, Without: without})
+	require.Contains(t, screenOf(t, r), "what if (worst of 3 seeds) lost failed duplicated writes reads")
+}
+
 func TestReadsWithoutAConsumerHaveNoFigure(t *testing.T) {
 	r := withRerun(result.Advice{For: "lost", Without: harmed("lost", 9)})
 	delete(r.Metrics, "deliveries_stopped")
