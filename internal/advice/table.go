@@ -183,13 +183,7 @@ func (t *table) try(m models.Cure, figures []impact.Figure, rivals []row) bool {
 	}
 	t.tried = sliceutil.AppendNew(t.tried, configuration)
 
-	// The worst of all seeds can improve only if each seed does, so one run mostly shows that the others are not needed.
-	last := rivals[len(rivals)-1]
-	improvesWorstSeed := func(f impact.Figure) bool {
-		runs := t.Run(m.Set, f.FindWorst(last.runs).Seed)
-		return runs != nil && t.newRow(m, runs).improves(last, f)
-	}
-	if !slices.ContainsFunc(figures, improvesWorstSeed) {
+	if slices.ContainsFunc(rivals, func(rival row) bool { return !t.mayBeat(m, rival, figures) }) {
 		return false
 	}
 	m, ok := t.guardAgainstPause(m)
@@ -207,6 +201,18 @@ func (t *table) try(m models.Cure, figures []impact.Figure, rivals []row) bool {
 	}
 	t.helpful = append(t.helpful, r)
 	return true
+}
+
+// mayBeat reports whether a change improves a figure on the seed on which a row has most of it. The worst of all seeds can
+// improve only if that seed does, so one run mostly shows that the others are not needed.
+func (t *table) mayBeat(m models.Cure, rival row, figures []impact.Figure) bool {
+	return slices.ContainsFunc(figures, func(f impact.Figure) bool {
+		if !f.Improves(rival.credited, result.WorstSeed{}) { // nothing is left of it
+			return false
+		}
+		runs := t.Run(m.Set, f.FindWorst(rival.runs).Seed)
+		return runs != nil && t.newRow(m, runs).improves(rival, f)
+	})
 }
 
 // improves reports whether a row has clearly less of a figure than another.
