@@ -82,7 +82,7 @@ func (t *table) composeReruns(r *result.Result) *rerunTable {
 
 // hasWorstSeeds reports whether an entry has all figures of its runs. One of an early release has only those of its own metric.
 func hasWorstSeeds(a result.Advice) bool {
-	return len(a.Without.Harms) > 0 || a.Without.Writes.Longest().Length+a.Without.Reads.Longest().Length > 0
+	return len(a.Without.Harms) > 0 || a.Without.Writes != result.Service{} || a.Without.Reads != result.Service{}
 }
 
 func (l language) titleReruns(a result.Advice) string {
@@ -119,6 +119,10 @@ func chooseHarmColumns(r *result.Result, list []result.Advice) (columns []harmCo
 
 // wordService has the total downtime, and below it each milder kind that lasted longer, as the report's first table has them.
 func (t *table) wordService(s result.Service) string {
+	if s.Unrecovered && s.Longest().Length == 0 { // only a test message has failed
+		return unbroken(t.say(labelUnrecovered))
+	}
+
 	lines := []string{wordExtent(s.Stopped)}
 	isEndless := s.Stopped.Open && s.Unrecovered
 	if isEndless {

@@ -39,7 +39,10 @@ func TestTheTableOfReruns(t *testing.T) {
 		"what if (seed 4) lost failed writes reads nothing changes 0 0 until end 0 s x=1 0 0 50 s": {
 			For: "write_downtime", Seeds: []uint64{4}, Without: forEver, With: outage,
 		},
-		"x=1 0 0 0 s 0 s did not recover":           {For: "lost", Without: harmed("lost", 9), With: result.WorstSeed{Writes: result.Service{Unrecovered: true}}},
+		"nothing changes 0 0 did not recover 0 s x=1 0 0 0 s 0 s": {
+			For: "write_downtime", Without: result.WorstSeed{Writes: result.Service{Unrecovered: true}},
+		},
+		"x=1 0 0 did not recover 0 s":               {For: "lost", Without: harmed("lost", 9), With: result.WorstSeed{Writes: result.Service{Unrecovered: true}}},
 		"nothing changes 1,300 0 0 s 0 s x=1 85 0":  {For: "lost", Without: harmed("lost", 1300), With: harmed("lost", 85)},
 		"lost failed duplicated writes reads":       {For: "duplicates", Without: harmed("duplicates", 90)},
 		"x=1 0 0 0 s 0 s Cost: it is slower; it is": {For: "lost", Without: harmed("lost", 9), TradeOff: result.Text{En: "it is slower; it is larger"}},

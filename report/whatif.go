@@ -69,7 +69,7 @@ var aspects = []struct {
 	title   i18n.Msg
 	metrics []string
 }{
-	{"availability", []string{"write_degraded", "read_degraded", "read_lagging", "write_served", "read_served", "split_brain"}},
+	{"availability", []string{"write_degraded", "read_degraded", "read_lagging", "write_served", "read_served", "split_brain", "problems"}},
 	{"messages", []string{"acked", "lost", "stranded", "skipped", "failed_sends", "weak_acks", "duplicates", "reordered",
 		"phantom", "corrupted", "violations", "rpo"}},
 	{"latency", []string{"p50", "p99", "e2e_p50", "e2e_p99"}},
