@@ -14,7 +14,7 @@ import "embed"
 //go:embed internal/advice/migration/*[^t].go
 //go:embed internal/advice/spelling/*[^t].go
 //go:embed internal/base/credential/*[^t].go
-//go:embed internal/base/i18n/*[^t].go internal/base/i18n/text.go
+//go:embed internal/base/i18n/*[^t].go internal/base/i18n/text.go internal/base/i18n/typeset.go
 //go:embed internal/base/interval/*[^t].go
 //go:embed internal/base/layout/*[^t].go internal/base/layout/text.go
 //go:embed internal/base/lazyregexp/*[^t].go

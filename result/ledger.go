@@ -166,6 +166,8 @@ type Incident struct {
 	// they are those of the most partitions, and ByPartition has those of each.
 	Reasons     []Reason           `json:"reasons,omitempty"`
 	ByPartition []PartitionReasons `json:"by_partition,omitempty"`
+	// FinalReason says why the test messages of open write downtime failed, if the load had not met that reason.
+	FinalReason *Reason `json:"final_reason,omitempty"`
 	// HeadOfLine says why a producer's blocked sends also delayed its messages to other partitions, if they did.
 	HeadOfLine Text `json:"head_of_line,omitzero"`
 	// Needs lists what the incident did not occur without, as far as reruns have tested that.

@@ -215,7 +215,7 @@ func (c *Cluster) queueMitigations() []models.Cure {
 		keep("exclusive"),
 		tenfold(loss, costOfKeeping, "expires").Given("unroutable", "retention"),
 		durable.Plus(persistent).Named(persistent.ID).Given("unroutable"),
-		models.Mitigation(loss, "the producer needs the queue's arguments and the permission to configure it",
+		models.Mitigation([]string{"lost", "write_downtime"}, "the producer needs the queue's arguments and the permission to configure it",
 			"producer.declare=reconnect").Given("unroutable"),
 		models.Mitigation(loss, costOfReturns, "producer.mandatory=true").Given("unroutable"),
 		// The cause of a backlog comes before its limits.

@@ -203,6 +203,7 @@ func join(into, in *result.Incident) {
 	into.Failed += in.Failed
 	into.Uncounted = into.Uncounted || in.Uncounted
 	into.Weak += in.Weak
+	into.FinalReason = cmp.Or(into.FinalReason, in.FinalReason)
 	if in.LongestWait > into.LongestWait {
 		into.LongestWait, into.Example = in.LongestWait, in.Example
 	}

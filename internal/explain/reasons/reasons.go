@@ -79,13 +79,42 @@ func (s *Explainer) Incidents() (defects []string) {
 		if len(in.Reasons) > 0 {
 			in.Reasons[0].From, in.Reasons[len(in.Reasons)-1].To = in.From, in.To
 		}
+		if in.Side == result.WriteSide && in.Open {
+			in.FinalReason = s.findFinalReason(in, groups)
+		}
 	}
 	return defects
 }
 
 // explainFinalSends fills in the reasons of an incident that only the final sends show.
 func (s *Explainer) explainFinalSends(in *result.Incident) {
-	var groups []result.PartitionReasons
+	groups := s.groupFinalReasons(in)
+	if len(groups) > 0 {
+		in.Reasons = groups[0].Reasons
+	}
+	if len(groups) > 1 {
+		in.ByPartition = groups
+	}
+}
+
+// findFinalReason returns why the final sends of an incident failed; nil if that is among the reasons of its load.
+func (s *Explainer) findFinalReason(in *result.Incident, ofLoad []result.PartitionReasons) *result.Reason {
+	groups := s.groupFinalReasons(in)
+	if len(groups) == 0 {
+		return nil
+	}
+
+	final := &groups[0].Reasons[0]
+	for _, g := range ofLoad {
+		if slices.ContainsFunc(g.Reasons, func(why result.Reason) bool { return why.Rule == final.Rule && why.Because == final.Because }) {
+			return nil
+		}
+	}
+	return final
+}
+
+// groupFinalReasons returns what blocks the final sends of an incident, for the most partitions first.
+func (s *Explainer) groupFinalReasons(in *result.Incident) (groups []result.PartitionReasons) {
 	index := s.Sampled.Index()
 	producers := index.Producers(in.Clients...)
 	for _, part := range index.Parts(in.Partitions...) {
@@ -97,7 +126,7 @@ func (s *Explainer) explainFinalSends(in *result.Incident) {
 			continue
 		}
 
-		why := s.reason(cause, timeOf(in.From), timeOf(in.To))
+		why := s.reason(cause, timeOf(in.To), timeOf(in.To))
 		i := slices.IndexFunc(groups, func(g result.PartitionReasons) bool { return g.Reasons[0].Text == why.Text })
 		if i < 0 {
 			i = len(groups)
@@ -107,12 +136,7 @@ func (s *Explainer) explainFinalSends(in *result.Incident) {
 	}
 
 	slices.SortStableFunc(groups, func(a, b result.PartitionReasons) int { return len(b.Partitions) - len(a.Partitions) })
-	if len(groups) > 0 {
-		in.Reasons = groups[0].Reasons
-	}
-	if len(groups) > 1 {
-		in.ByPartition = groups
-	}
+	return groups
 }
 
 // decide returns the reasons of an incident on the partitions of one proposal.

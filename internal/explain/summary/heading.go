@@ -192,7 +192,7 @@ func (c *composer) tellWorseSeeds() {
 
 	for _, r := range c.Runs {
 		if what, ok := worse[r]; ok {
-			c.addLine(r, result.BlockLine{What: what})
+			c.addLine(r, result.BlockLine{What: i18n.Typeset(what)})
 		}
 	}
 }

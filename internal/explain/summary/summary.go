@@ -67,7 +67,7 @@ func Compose(sys System) Summary {
 		}
 	}
 	c.tellWorseSeeds()
-	c.Heading = c.wordHeading()
+	c.Heading = i18n.Typeset(c.wordHeading())
 	return c.Summary
 }
 

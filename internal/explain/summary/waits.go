@@ -20,6 +20,8 @@ const (
 	briefBreak = 2 * second
 )
 
+const atTheEnd i18n.Msg = "at the end"
+
 // piece is a reason of an incident, on some of its partitions.
 type piece struct {
 	result.Reason
@@ -192,6 +194,14 @@ func (c *composer) tellWaits(findings []finding) {
 			len(rest), wordLength(measureWaits(rest...)))
 		c.addLine(c.Chosen, result.BlockLine{What: what})
 	}
+	c.tellFinalReason(c.Chosen)
+}
+
+// tellFinalReason tells why writes did not recover, if the waits of the load do not show that.
+func (c *composer) tellFinalReason(r *result.Result) {
+	if in := impact.FindOpen(r, result.WriteSide); in != nil && in.FinalReason != nil {
+		c.addLine(r, result.BlockLine{Figure: atTheEnd.Text(), What: i18n.T("a test message failed"), Cause: wordCause(in.FinalReason, result.Text{})})
+	}
 }
 
 // isLong reports whether a wait takes a sixth of the downtime. Slow service counts only while none of the told waits holds.
@@ -250,6 +260,9 @@ func (c *composer) tellOtherWait(f finding) {
 	}
 	c.waits = append(c.waits, w)
 	c.toldSeeds = append(c.toldSeeds, f.Run.Seed)
+	if f.Open && f.Side == result.WriteSide {
+		c.tellFinalReason(f.Run)
+	}
 }
 
 // hasTold reports whether a line has a wait with the rules of a reason.
@@ -283,7 +296,7 @@ func (w *wait) word(r *result.Result) result.BlockLine {
 
 	figure := wordPeriod(period)
 	if first.incident.IsFinalSend() { // no message shows when it began
-		figure = i18n.T("at the end")
+		figure = atTheEnd.Text()
 	} else if slices.ContainsFunc(w.pieces, func(p piece) bool { return p.incident.Open && p.incident.To == period[1] }) {
 		figure = i18n.Textf("from %s s", period[0].Fixed(0))
 	}

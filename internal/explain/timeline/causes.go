@@ -77,6 +77,9 @@ func (b *builder) incidentCause(in *result.Incident) i18n.Text {
 			text = i18n.Chain(fullStop, text, i18n.T("The remaining ones have other causes, which -v shows"))
 		}
 	}
+	if in.FinalReason != nil {
+		text = i18n.Chain(fullStop, text, i18n.Textf("At the end, a test message fails: %s", in.FinalReason.Text))
+	}
 	return i18n.Chain("%s. In addition, %s", text, in.HeadOfLine)
 }
 
@@ -142,7 +145,7 @@ func harmCause(h *result.Harm) (text i18n.Text) {
 }
 
 // HarmCause returns the cause of a harm as the timeline words it.
-func HarmCause(h *result.Harm) i18n.Text { return typeset(harmCause(h)) }
+func HarmCause(h *result.Harm) i18n.Text { return i18n.Typeset(harmCause(h)) }
 
 // setting returns the setting that decides a reason as name=value.
 func setting(r *result.Reason) i18n.Text {

@@ -12,7 +12,7 @@ import (
 
 // FaultStart describes the start of a fault, with its measure and direction. It reads only the hosts of the run.
 func FaultStart(run *runview.Run, f *faults.Window) i18n.Text {
-	return typeset((&builder{run: run}).faultStart(f, names(f.Hosts)))
+	return i18n.Typeset((&builder{run: run}).faultStart(f, names(f.Hosts)))
 }
 
 // Origin describes some occurrences of one fault or operation as one event.
@@ -29,7 +29,7 @@ func Origin(run *runview.Run, occurrences []faults.Window) i18n.Text {
 		slices.SortStableFunc(f.Hosts, func(a, b string) int { return position(a) - position(b) })
 	}
 	if f.Operation {
-		return typeset(Operation(run.Model, &f))
+		return i18n.Typeset(Operation(run.Model, &f))
 	}
 	return FaultStart(run, &f)
 }

@@ -94,7 +94,7 @@ func FindExits(run *runview.Run) (exits []result.Exit) {
 			continue
 		}
 		text := i18n.Textf("%s exits on its own at %s (%s)", e.Host, clock(result.Seconds(e.At)), withoutService(e.Message))
-		exits = append(exits, result.Exit{Host: e.Host, At: result.Seconds(e.At), Times: 1, Text: typeset(b.noteMissingSupervisor(i, text))})
+		exits = append(exits, result.Exit{Host: e.Host, At: result.Seconds(e.At), Times: 1, Text: i18n.Typeset(b.noteMissingSupervisor(i, text))})
 	}
 
 	for i, exit := range exits {

@@ -132,8 +132,8 @@ func (b *builder) moments(since sim.Time) []result.Moment {
 	for _, e := range b.entries {
 		if e.at >= since {
 			out = append(out, result.Moment{
-				T: result.Seconds(e.at), Host: e.host, Kind: e.kind, Text: typeset(e.text), Because: typeset(e.because),
-				Reruns: typeset(e.reruns), Minor: e.weight < notable,
+				T: result.Seconds(e.at), Host: e.host, Kind: e.kind, Text: i18n.Typeset(e.text), Because: i18n.Typeset(e.because),
+				Reruns: i18n.Typeset(e.reruns), Minor: e.weight < notable,
 			})
 		}
 	}

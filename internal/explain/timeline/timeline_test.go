@@ -389,5 +389,5 @@ func TestLongTimelineKeepsWhatMatters(t *testing.T) {
 }
 
 func TestChineseSpacing(t *testing.T) {
-	require.Equal(t, "n1（master）断电，30 秒重启，n2 的速率", typeset(i18n.Text{Zh: "n1（master） 断电，30 秒 重启，n2的速率"}).Zh)
+	require.Equal(t, "n1（master）断电，30 秒重启，n2 的速率", i18n.Typeset(i18n.Text{Zh: "n1（master） 断电，30 秒 重启，n2的速率"}).Zh)
 }

@@ -2,7 +2,6 @@ package timeline
 
 import (
 	"cmp"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -49,20 +48,6 @@ func annotate(text i18n.Text, notes ...i18n.Text) i18n.Text {
 		return i18n.Textf(brackets, text, all)
 	}
 	return text
-}
-
-var (
-	needlessSpace = regexp.MustCompile(`([\p{Han}\x{ff09}]) (\p{Han})`)
-	missingSpace  = regexp.MustCompile(`([A-Za-z0-9])(\p{Han})|(\p{Han})([A-Za-z0-9])`)
-)
-
-// typeset corrects the spaces where Chinese phrases were joined: a format cannot know whether its argument ends in a
-// Latin name, which needs a space next to Chinese, or in Chinese, which needs none.
-//
-//mqsim:typography it only moves spaces
-func typeset(t i18n.Text) i18n.Text {
-	t.Zh = missingSpace.ReplaceAllString(needlessSpace.ReplaceAllString(t.Zh, "$1$2"), "$1$3 $2$4")
-	return t
 }
 
 // names enumerates hosts or partitions; of many, only the first ones.
