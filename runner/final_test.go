@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -145,6 +146,37 @@ func TestDowntimeThatOutlastsTheLoadIsALowerBound(t *testing.T) {
 	for _, e := range r.Expectations {
 		assert.Equal(t, e.Check == "violations == 0", e.Pass, e.Check)
 	}
+}
+
+// The broker is down from 15 to 20 s, and no message is due from 20 to 50 s.
+func TestDowntimeBeforeAPauseOfTheLoadEndsWithinThatPause(t *testing.T) {
+	f := run(t, Options{OtherSeeds: 2, Scenarios: inline(t, `
+name: pause
+duration: 60s
+systems: {rabbitmq: {version: "4.3", nodes: 3}}
+streams: [{name: t, producers: [{rate: [{from: 0s, rate: 10}, {from: 20s, rate: 0}, {from: 50s, rate: 10}]}], consumers: [{count: 1}]}]
+faults: [{at: 15s, duration: 5s, action: kill, selector: primary}]
+expect: {all: [write_downtime < 10s, write_downtime < 40s, deliveries_stopped < 40s]}`)})
+
+	runs := f.Results[0].WithOtherSeeds()
+	require.Len(t, runs, 3)
+	for _, r := range runs {
+		failed := slices.DeleteFunc(slices.Clone(r.Expectations), func(e result.Expectation) bool { return e.Pass })
+		require.Len(t, failed, 1, r.Seed)
+		assert.Equal(t, "write_downtime < 10s", failed[0].Check)
+	}
+}
+
+// The load ends while the producer waits on a dead connection. It reconnects later, to a node that has lost the queue.
+func TestAFinalSendThatFailsForAnotherReasonTellsIt(t *testing.T) {
+	r := runOne(t, "60s", `rabbitmq: {version: "4.2", nodes: 1}`, "producers: [{rate: 5}]", "{at: 34s, duration: 10s, action: wipe, selector: n1}")
+
+	assertRecovery(t, r, false)
+	isOfTheEnd := func(line result.BlockLine) bool {
+		return line.Figure.En == "at the end" && strings.Contains(line.Cause.En, "no longer exists")
+	}
+	assert.True(t, slices.ContainsFunc(summary.ComposeAlone(r).Lines, isOfTheEnd))
+	assert.Contains(t, fmt.Sprint(r.Story), "no longer exists")
 }
 
 func TestAFinalSendThatReachesNoQueueHasFailed(t *testing.T) {

@@ -53,7 +53,6 @@ func (re *rerunner) run(ctx context.Context, j job) (*result.Result, error) {
 	if err != nil || d.cut || d.res.Verdict == result.Invalid {
 		return nil, nil
 	}
-	d.res.Ledger = &result.Ledger{} // it says that incidents and harms are known
 	return d.res, nil
 }
 

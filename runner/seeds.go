@@ -205,7 +205,8 @@ func (d *judged) spread() *result.SeedSpread {
 func figuresOf(r *result.Result) *result.Result {
 	figures := &result.Result{
 		Seed: r.Seed, Verdict: r.Verdict, Metrics: r.Metrics, Incidents: longestOfEachKind(r.Incidents), Harms: r.Harms, Exits: r.Exits,
-		Objections: r.Objections, Faults: r.Faults,
+		Objections: r.Objections, Faults: r.Faults, Window: r.Window,
+		Ledger: &result.Ledger{}, // it says that incidents and harms are known
 	}
 	figures.SetStuck(r.StuckText())
 	return figures

@@ -287,7 +287,7 @@ func (j *Judgement) Check(r *result.Result, list []Expectation, others func(syst
 		if e.Left.Metric.Name == impact.Metric && e.Right == nil {
 			out.nameObjections(r)
 		}
-		if out.pass && e.limitsWholeRun() && impact.IsLowerBound(r, e.Left.Metric.Name) {
+		if out.pass && e.limitsWholeRun() && !e.holdsWith(impact.MeasureUnseen(r, e.Left.Metric.Name), lookup) {
 			out = checkResult{actual: i18n.Textf("at least %s", out.actual.En)}
 		}
 		r.Expectations = append(r.Expectations, result.Expectation{
@@ -302,6 +302,18 @@ func (j *Judgement) Check(r *result.Result, list []Expectation, others func(syst
 func (e Expectation) limitsWholeRun() bool {
 	isWhole := e.Left.System == "" && e.Left.Part == "" && e.Left.Scope == Scope{} && e.During == "" && e.After == ""
 	return isWhole && (e.Op == Less || e.Op == LessEqual)
+}
+
+// holdsWith reports whether a limit also holds if its metric is higher by some amount.
+func (e Expectation) holdsWith(more result.Number, lookup lookupFunc) bool {
+	raised := func(ref Ref, during, after string) (result.Number, bool, i18n.Text) {
+		value, ok, why := lookup(ref, during, after)
+		if ref == e.Left {
+			value += more
+		}
+		return value, ok, why
+	}
+	return !more.IsNever() && e.eval(raised).pass
 }
 
 const semicolon i18n.Msg = "%s; %s"

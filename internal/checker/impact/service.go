@@ -1,6 +1,7 @@
 package impact
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/mqsim/mqsim/result"
@@ -47,14 +48,26 @@ func MeasureService(r *result.Result, side result.Side) (s result.Service, ok bo
 // isLowerBound reports whether no message of the load saw the end of an incident. Service may have recovered all the same.
 func isLowerBound(in *result.Incident) bool { return in.Open || in.Quiet > 0 }
 
-// IsLowerBound reports whether a metric measures downtime whose end no message of the load saw.
-func IsLowerBound(r *result.Result, metric string) bool {
+// MeasureUnseen returns for how much longer than a metric says its downtime may have lasted, because no message of the load
+// saw the end. That is at most until the load resumed, and Never if it did not.
+func MeasureUnseen(r *result.Result, metric string) (unseen result.Number) {
 	writes, _ := MeasureService(r, result.WriteSide)
 	reads, _ := MeasureService(r, result.ReadSide)
 	extents := map[string]result.Extent{
 		"writes_stopped": writes.Stopped, "write_downtime": writes.Down, "deliveries_stopped": reads.Stopped, "delivery_downtime": reads.Down,
 	}
-	return extents[metric].Open
+	if !extents[metric].Open {
+		return 0
+	}
+
+	for _, in := range r.Incidents {
+		outlastsLoad := in.Quiet > 0 && in.To+in.Quiet >= r.Window[1]
+		if in.Open || outlastsLoad {
+			return result.Never
+		}
+		unseen = max(unseen, in.Quiet)
+	}
+	return cmp.Or(unseen, result.Never)
 }
 
 // MeasureWorst returns the worst that a side suffered in any of some runs, by each measure. Slow service counts only
