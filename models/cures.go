@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -45,6 +46,8 @@ type Cure struct {
 	Action i18n.Text
 	// Companion, if set, is added when the change alone makes another failure lose messages.
 	Companion *Cure
+	// Supersedes has the keys of settings that add nothing to it.
+	Supersedes []string
 	// Detections has, for each detector of a broker's failure that it shortens, the longest time that the detection then takes.
 	Detections []sim.Time
 
@@ -107,7 +110,7 @@ func (c Cure) Plus(more ...Cure) Cure {
 			added := slices.DeleteFunc(slices.Clone(m.Set), func(change string) bool { return slices.Contains(c.Set, change) })
 			c.Set, c.parts, c.Together = slices.Concat(c.Set, added), slices.Concat(c.parts, m.parts), c.Together || m.Together
 			c.Companion, c.UpgradesClients = cmp.Or(c.Companion, m.Companion), c.UpgradesClients || m.UpgradesClients
-			c.Drops = c.Drops || m.Drops
+			c.Drops, c.Supersedes = c.Drops || m.Drops, slices.Concat(c.Supersedes, m.Supersedes)
 		}
 	}
 	return c.Only(c.Set)
@@ -153,6 +156,15 @@ func (c Cure) Only(set []string) Cure {
 		c.addNote(note)
 	}
 	return c
+}
+
+// Leading returns the Cure with the trade-offs of some of its changes before the others.
+func (c Cure) Leading(set []string) Cure {
+	leads := func(part Cure) bool {
+		return slices.ContainsFunc(part.Set, func(change string) bool { return slices.Contains(set, change) })
+	}
+	c.parts = slices.Concat(sliceutil.Filter(c.parts, leads), slices.DeleteFunc(slices.Clone(c.parts), leads))
+	return c.Only(c.Set)
 }
 
 // And returns the Cure with further changes that its trade-off covers.

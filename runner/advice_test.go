@@ -133,6 +133,10 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 		"mixed-queue-types":                "lost: queue.x-queue-type=quorum" + fastClients, // the fault names its node, so none is added
 		"dledger-skips-before-5-2":         "skipped: " + controllerMode,
 		"split-brain-before-quorum-queues": "lost: broker.cluster_partition_handling=pause_minority",
+		"unflushed-beside-a-slow-slave":    "discarded: broker.flushDiskType=SYNC_FLUSH producer.requireSendOK=true",
+		"wiped-near-the-end":               "write_downtime: producer.declare=reconnect",
+		"master-dies-just-before-the-end": "write_downtime: mode=controller broker.allAckInSyncStateSet=true " +
+			"producer.pollNameServerInterval=5000 consumer.pollNameServerInterval=5000",
 	} {
 		t.Run(name, func(t *testing.T) {
 			testflag.OneIn(t, 6)

@@ -33,7 +33,8 @@ type cause struct {
 // listCauses returns the causes of a run's notable figures on all its seeds: those of the worst figure first, and then by size.
 func listCauses(runs []*result.Result) (list []cause) {
 	for _, f := range summary.ListFindings(runs[0], runs) {
-		if f.Harm == "" && !f.Open && f.Measure(f.FindWorst(runs)) < impact.BriefStop {
+		isBrief := f.Harm == "" && f.Measure(f.FindWorst(runs)) < impact.BriefStop
+		if isBrief && impact.FindOpen(f.Run, f.Side) == nil {
 			continue
 		}
 
@@ -63,6 +64,9 @@ func listReasons(in *result.Incident) []result.Reason {
 	reasons := slices.Clone(in.Reasons)
 	for _, p := range in.ByPartition {
 		reasons = append(reasons, p.Reasons...)
+	}
+	if in.FinalReason != nil {
+		reasons = append(reasons, *in.FinalReason)
 	}
 	return reasons
 }

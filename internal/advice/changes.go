@@ -41,6 +41,7 @@ func (t *table) addMitigations(setup models.Cure, rows []row, causes []cause) mo
 	}
 
 	for _, m := range list {
+		m = m.Only(slices.DeleteFunc(slices.Clone(m.Set), func(change string) bool { return slices.Contains(setup.Supersedes, keyOf(change)) }))
 		contradicts := slices.ContainsFunc(m.Set, func(change string) bool { return changes(setup, keyOf(change)) && !slices.Contains(setup.Set, change) })
 		if more := models.Combine(setup, m); m.Action.IsZero() && !contradicts && t.Configuration(more.Set) != "" {
 			setup = more

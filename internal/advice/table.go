@@ -257,7 +257,7 @@ func (t *table) showInVain(recommended models.Cure) {
 		return
 	}
 	r, ok := t.rerun(recommended)
-	if !ok || r.beats(t.unchanged, t.figures) {
+	if !ok || impact.ImprovesAny(t.unchanged.credited, r.credited) {
 		return
 	}
 
@@ -287,6 +287,7 @@ func (t *table) guardAgainstPause(m models.Cure) (guarded models.Cure, ok bool) 
 	}
 
 	guarded = t.reduce(m.Plus(*m.Companion))
+	guarded.Against = slices.Concat(m.Against, m.Companion.Against)
 	return guarded, len(guarded.Set) > 0 && !addsLoss(guarded)
 }
 
@@ -298,6 +299,7 @@ func (t *table) describe(r row) result.Advice {
 	}
 	if a.Plan != nil {
 		a.Action = cmp.Or(a.Action, migration.Word(t.Result.Config.Set["version"], r.Cure))
+		a.TradeOff = r.Leading(migration.Select(r.Set)).TradeOff // the default report prints only the first
 	}
 	for _, change := range r.Set {
 		a.Set = append(a.Set, models.ChangePath(t.Result.System, change))

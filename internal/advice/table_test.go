@@ -164,6 +164,12 @@ func TestTheRowsOfATable(t *testing.T) {
 			outcomes: map[string]outcome{"producer.t=1 consumer.t=1": {down: 10}},
 			want:     []string{"producer.t=1 consumer.t=1"},
 		},
+		"the last row leaves out what the recommended setup supersedes": {
+			own: outcome{down: 30, lost: 9}, named: "a", candidates: []models.Cure{against("a=1")},
+			recommended: []models.Cure{against("r=1"), {Set: []string{"s=1"}, Supersedes: []string{"a"}}},
+			outcomes:    map[string]outcome{"a=1": {down: 30}, "r=1 s=1": {down: 5}},
+			want:        []string{"a=1", "r=1 s=1"},
+		},
 		"a brief failover needs no table": {
 			own: outcome{down: 2}, named: "a", candidates: []models.Cure{against("a=1")}, outcomes: map[string]outcome{"a=1": {}},
 		},
@@ -219,6 +225,28 @@ func TestAShorterDetectorMustNotMakeAPauseLoseMessages(t *testing.T) {
 		s.LosesInPause = func(set []string, _ sim.Time) bool { return slices.Contains(c.losing, strings.Join(set, " ")) }
 		require.Equal(t, c.want, rowsOf(s, false), name)
 	}
+}
+
+func TestACompanionCountsAgainstTheLossThatItEnds(t *testing.T) {
+	detector := models.Mitigation(models.AgainstWrites, "cost", "a=1").Detecting(sim.Second).Accompanied(against("b=1"))
+	s := subjectOf(outcome{down: 30, lost: 9}, "a", map[string]outcome{"a=1": {down: 5, lost: 9}, "a=1 b=1": {down: 5}, "r=1 a=1 b=1": {down: 5}})
+	s.Candidates, s.Recommended = []models.Cure{detector}, []models.Cure{against("r=1")}
+	s.LosesInPause = func(set []string, _ sim.Time) bool { return slices.Equal(set, []string{"a=1"}) }
+	require.Equal(t, []string{"a=1 b=1"}, rowsOf(s, false), "the recommended setup adds nothing")
+}
+
+func TestASetupThatImprovesAMinorFigureIsNotCalledUseless(t *testing.T) {
+	s := subjectOf(outcome{down: 2, lost: 9}, "a", map[string]outcome{"r=1": {lost: 9}})
+	s.Recommended = []models.Cure{against("r=1")}
+	require.Empty(t, rowsOf(s, false))
+}
+
+func TestTheCostOfAMigrationComesFirst(t *testing.T) {
+	s := subjectOf(outcome{down: 30}, "a", map[string]outcome{"a=1 mode=controller": {down: 5}})
+	s.Result.Model = "rocketmq"
+	s.Candidates = []models.Cure{against("a=1").Plus(models.Mitigation(nil, "controllers", "mode=controller"))}
+	helpful, _ := Tabulate(s, false)
+	require.Equal(t, "controllers; cost", helpful[0].TradeOff.En)
 }
 
 func TestTheFiguresOfALossAreThoseOfASeedThatHasIt(t *testing.T) {

@@ -110,7 +110,7 @@ func (c *Cluster) Cures() []models.Cure {
 			Noting("Change the consumers first, or the broker expires locks that they still use."),
 		models.Mitigation(append([]string{"duplicates"}, loss...), costOfClean, "broker.enableElectUncleanMaster=false").
 			For("skipped").If(mode == "controller"),
-		withSendOK(waitForDisk).Given("unsynced-page-cache", "process-buffer", "flushDiskType=ASYNC_FLUSH", "#8539"),
+		withSendOK(waitForDisk).Given("unsynced-page-cache", "process-buffer", "flushDiskType=ASYNC_FLUSH", "#8539", "harm.tail-unflushed"),
 		allAck.For("lost", "skipped", "discarded").If(mode == "controller"),
 		withSendOK(c.withAllAck(models.Mitigation(loss, costOfMinInSync, "broker.minInSyncReplicas=2")).Plus(secondSlave.If(slaves == 1))).
 			If(mode == "controller" && slaves > 0 && set.Int(models.Broker, "minInSyncReplicas") < 2),
@@ -204,6 +204,7 @@ func (c *Cluster) Recommended() []models.Cure {
 		models.Mitigation(nil, costOfClean, "broker.enableElectUncleanMaster=false"),
 		models.Mitigation(nil, models.CostOfUpgrade, "version=5.3").If(!set.AtLeast("5.2")),
 		requireSendOK())
+	failover.Supersedes = []string{"broker.brokerRole", "broker.inSyncReplicas"}
 	return []models.Cure{failover, c.fasterPolls()}
 }
 
