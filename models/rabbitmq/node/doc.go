@@ -60,7 +60,7 @@ type Rules struct {
 	CountsLate        bool `quirk:"blip-stays-partitioned"` // connections can return before the monitor counts the nodes
 	PingsMembers      bool `since:"3.12"`                   // and it waits for them
 
-	LocksToStop bool `since:"3.12"` // a shutdown first takes the global lock of the feature flags
+	LocksToStop bool `since:"3.13"` // a shutdown first takes the global lock of the feature flags
 
 	MasterLocator string `setting:"queue_master_locator"`
 	LeaderLocator string `setting:"queue_leader_locator"`

@@ -22,8 +22,8 @@ type exitState struct {
 // exitWait bounds how long a clean stop waits for its last transactions.
 const exitWait = 100 * sim.Millisecond
 
-// Stop is rabbitmqctl stop. The node serves until it has registered its controller of feature flags globally
-// (rabbit_ff_controller:terminate).
+// Stop is rabbitmqctl stop. From 3.13.0, the node serves until it has registered its controller of feature flags globally
+// (rabbit:prep_stop, rabbit_ff_controller:terminate).
 func (n *Node) Stop() {
 	switch {
 	case n.lock.taking:
