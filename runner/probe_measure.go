@@ -52,11 +52,11 @@ type Partition struct {
 func (x *execution) measurement(w window, offered float64) *Measurement {
 	h, first, last := x.driver.History(), w.first(), w.last()
 	m := &Measurement{
-		Window: last.meters.At - first.meters.At, Short: w.short, Unsteady: w.catchesUp(offered), Config: x.config(), TraceHash: x.hash(),
+		Window: w.length(), Short: w.short, Unsteady: w.catchesUp(offered), Config: x.config(), TraceHash: x.hash(),
 		Acked:     w.slope(func(s probeSample) int { return s.acked }),
 		Delivered: w.slope(func(s probeSample) int { return s.delivered }),
 		Failed:    w.slope(func(s probeSample) int { return s.failed }),
-		Unacked:   w.trend(unacked), Unconsumed: w.trend(unconsumed), Unreplicated: w.trend(unreplicated),
+		Unacked:   w.trend(unacked), Unconsumed: w.trend(unconsumed), Unreplicated: w.replicaTrend(),
 	}
 	scale := 1.0
 	m.Lasting = m.Acked

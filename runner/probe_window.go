@@ -96,12 +96,29 @@ func (p Probe) sample(x *execution, unloaded sim.Time) (w window) {
 			used *= 3
 		}
 		w.samples = slices.DeleteFunc(w.samples, func(s probeSample) bool { return s.meters.At < start+elapsed/3 })
-		if len(w.samples) > 2 && (overrun || used >= overdraft || ((enough || (used >= 1 && !w.short)) && !p.inDoubt(w))) {
+		if len(w.samples) > 2 && (overrun || p.isDecided(w, enough || (used >= 1 && !w.short), used >= overdraft)) {
 			break
 		}
 		x.w.K.Run(x.w.Now() + max(step, elapsed/30))
 	}
 	return w
+}
+
+// isDecided reports whether a probe can end, after it has run for its usual length, or has also used up its overdraft.
+func (p Probe) isDecided(w window, isLongEnough, isOverdrawn bool) bool {
+	if p.needsRounds(w) {
+		return false
+	}
+	return isOverdrawn || (isLongEnough && !p.inDoubt(w))
+}
+
+// needsRounds reports whether only the replicas seem to fall behind, in a window too short to hold two of their rounds.
+// No budget ends such a probe, since the phase of the rounds would decide it.
+func (p Probe) needsRounds(w window) bool {
+	if p.Rough || p.Rate == 0 || w.length() >= 2*lagSwing {
+		return false
+	}
+	return max(w.trend(unacked), w.trend(unconsumed)) <= Tolerance*p.Rate && w.trend(unreplicated) > Tolerance*p.Rate
 }
 
 // inDoubt reports whether a longer run may judge otherwise. A window that works off an earlier backlog is not steady
@@ -141,6 +158,7 @@ func unreplicated(s probeSample) int { return s.unreplicated }
 
 func (w window) first() probeSample { return w.samples[0] }
 func (w window) last() probeSample  { return w.samples[len(w.samples)-1] }
+func (w window) length() sim.Time   { return w.last().meters.At - w.first().meters.At }
 
 // slope fits a line to a count and returns its growth per second. Unlike a difference, it evens out batches.
 func (w window) slope(count func(probeSample) int) float64 {
@@ -153,10 +171,23 @@ func (w window) slope(count func(probeSample) int) float64 {
 	return (float64(n*sty) - float64(st*sy)) / (float64(n*stt) - float64(st*st))
 }
 
-// trend is the slope of a backlog. It is 0 for one that only swings: in the last quarter of the samples, it is back at
-// its mean of the first.
+// trend is the slope of a backlog that swings faster than a quarter of the window, if at all.
 func (w window) trend(backlog func(probeSample) int) float64 {
-	n, early, slope := max(1, len(w.samples)/4), 0, w.slope(backlog)
+	return w.trendBetween(backlog, len(w.samples)/4)
+}
+
+// replicaTrend is the slope of the replicas' lag. Where they copy in rounds, that lag is a sawtooth, and a part of a tooth
+// looks like growth. So it compares ends of the window that each hold a whole round, or else its halves.
+func (w window) replicaTrend() float64 {
+	round := slices.IndexFunc(w.samples, func(s probeSample) bool { return s.meters.At-w.first().meters.At >= min(lagSwing, w.length()/2) })
+	return w.trendBetween(unreplicated, max(round, len(w.samples)/4))
+}
+
+// trendBetween is the slope of a backlog. It is 0 for one that only swings: in the last n samples, it is back at its mean
+// of the first n.
+func (w window) trendBetween(backlog func(probeSample) int, n int) float64 {
+	n = max(1, n)
+	early, slope := 0, w.slope(backlog)
 	for _, s := range w.samples[:n] {
 		early += backlog(s)
 	}

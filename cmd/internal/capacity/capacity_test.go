@@ -187,23 +187,18 @@ func TestCatchUpIsBacklogOverSpareBandwidth(t *testing.T) {
 	}
 }
 
-// An asynchronous master sends its slave all that is new, and then sleeps for 100 ms. That takes one thread, so while the master has
-// a core to spare, the slave's backlog only swings. At these rates a probe is so short that a round can look like growth.
+// An asynchronous master sends its slave all that is new, and then sleeps for 100 ms. That thread needs less than its fair share of the cores,
+// so the slave's backlog only swings, even if the master is overloaded. At these rates a probe is so short that a round can look like growth.
 func TestSlavesThatCopyInRoundsKeepUp(t *testing.T) {
 	testflag.Long(t)
 	sc := scenario(t, rocketmq+", brokerGroups: 3", "workload.messageSize=1kB")
-	for rate := 25e3; rate <= 150e3; rate += 25e3 {
+	for rate := 25e3; rate <= 300e3; rate += 25e3 {
 		m, err := runner.Probe{Scenario: sc, System: sc.Systems[0], Rate: rate}.Run(t.Context())
 		require.NoError(t, err)
-
-		cores := float64(sc.HardwareOf(sc.Systems[0]).Cores)
-		require.Less(t, fullest(m.Resources, result.CPU), (cores-1)/cores, "at %v/s, a master has no core to spare", rate)
 		assert.LessOrEqual(t, m.Unreplicated, runner.Tolerance*rate, "at %v/s, the slaves fall behind", rate)
 	}
 
-	healthy := measureHealthy(t, sc)
-	assert.Equal(t, result.CPU, healthy.Limit.Kind)
-	assert.Greater(t, healthy.Limit.Load(), result.Int(95), "slaves fall behind only when their master has no core left for them")
+	assert.NotEqual(t, followersLag, measureHealthy(t, sc).Shortfall)
 }
 
 func TestSmallestCluster(t *testing.T) {
