@@ -45,6 +45,8 @@ type Figure struct {
 	// Limit is what limits the new rate, and CostOf has the changed settings that lower it and remove a problem.
 	Limit  result.Text `json:"limit,omitzero"`
 	CostOf []string    `json:"cost_of,omitempty"`
+	// IsLoadAssumed says of a rate that the files state no load.
+	IsLoadAssumed bool `json:"assumed_load,omitempty"`
 
 	row *Row // of a scenario's runs
 }
@@ -116,7 +118,7 @@ func (p *clusterPair) listRates() (list []Figure) {
 		}
 		isNoise := func(was, is result.Number) bool { return max(was-is, is-was) <= was.Share(rate.Noise) }
 		f := newFigure(auditrecord.States[i], stateLabels[i].Text(), sustainable, before, &rate.Value, isNoise)
-		f.Limit = rate.Limit
+		f.Limit, f.IsLoadAssumed = rate.Limit, slices.Contains(t.New.Assumed, auditrecord.AssumedLoad)
 
 		switch without := p.cost.Without; {
 		case f.Class == figureUnchanged || before == nil:

@@ -161,6 +161,9 @@ func (f Figure) wordNote() i18n.Text {
 		parts = append(parts, i18n.Textf("budget %s", f.row.Budget))
 	}
 
+	if f.IsLoadAssumed {
+		parts = append(parts, i18n.T("assumed load"))
+	}
 	if !f.Limit.IsZero() {
 		parts = append(parts, i18n.Textf("limit: %s", f.Limit))
 	}

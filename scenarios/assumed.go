@@ -14,6 +14,15 @@ type Assumed struct {
 
 var assumedWords = []string{"hardware", "load", "partitions"}
 
+const (
+	// assumedPartitions is what the topic of a workload stands for if its number of partitions is a guess and is not written.
+	assumedPartitions = 12
+	// MaxStandsFor is the most partitions or queues for which a stream can stand.
+	MaxStandsFor = 1_000_000
+	// MaxSystemPartitions is the most partitions or queues that a system can have.
+	MaxSystemPartitions = 5 * maxPartitions
+)
+
 // assumed reads the key assumed. A part is no longer a guess if a later source, such as --set, has stated it.
 func (d *decoder) assumed(root *object) Assumed {
 	var words []string
@@ -37,6 +46,41 @@ func (d *decoder) assumedVersion(entry *object) bool {
 		marked = d.wordOf(item, index(join(entry.path, "assumed"), i), "", []string{"version"}) != "" || marked
 	}
 	return !entry.has("version") || (marked && entry.at("version").Src <= entry.at("assumed").Src)
+}
+
+// standsFor reads that key of a stream. It no longer holds if a later source has stated the stream's partitions.
+func (d *decoder) standsFor(stream *object, sys *System, name string) {
+	n := int(stream.count("standsFor", 0, 0, MaxStandsFor))
+	if !stream.has("standsFor") || stream.n.hasAfter(stream.at("standsFor").Src, []string{"partitions"}) {
+		return
+	}
+	if sys.standsFor == nil {
+		sys.standsFor = map[string]int{}
+	}
+	sys.standsFor[name] = n
+}
+
+// StandsFor returns, for each stream of a system, how many of the real cluster's partitions or queues that carry messages it stands for.
+func (s *Scenario) StandsFor(sys *System) []int {
+	isWritten := sys.node.find("streams") != nil || s.root.find("streams") != nil || s.root.get("workload").get("partitionsPerTopic") != nil
+	counts := make([]int, len(sys.Streams))
+	for i, stream := range sys.Streams {
+		n, isExample := sys.standsFor[stream.Name]
+		switch {
+		case isExample:
+			counts[i] = n
+		case s.Assumed.Partitions && !isWritten && len(sys.Assignment) == 0:
+			counts[i] = assumedPartitions
+		default:
+			counts[i] = stream.Partitions
+		}
+	}
+	return counts
+}
+
+// AssumesClients reports whether the load is a guess, and no later source has stated a number of clients.
+func (s *Scenario) AssumesClients() bool {
+	return s.Assumed.Load && !s.root.hasAfter(keyPos(s.root, "assumed").Src, []string{"producersPerTopic", "consumersPerTopic", "count"})
 }
 
 // hasAfter reports whether a source after src has written one of the keys anywhere below n.

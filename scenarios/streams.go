@@ -210,8 +210,8 @@ func (d *decoder) totals(s *System) {
 	}
 	producers, consumers = s.clients()
 	switch {
-	case parts > 5*maxPartitions:
-		d.fail(s.Pos, "systems."+s.Name, "has %d partitions or queues; the limit is %d", parts, 5*maxPartitions)
+	case parts > MaxSystemPartitions:
+		d.fail(s.Pos, "systems."+s.Name, "has %d partitions or queues; the limit is %d", parts, MaxSystemPartitions)
 	case producers > 5*maxClients || consumers > 5*maxClients:
 		d.fail(s.Pos, "systems."+s.Name, "has %d producers and %d consumers; the limit is %d of each", producers, consumers, 5*maxClients)
 	}
@@ -310,6 +310,7 @@ func (d *decoder) fanouts(streams []models.Stream, n *node, path string) {
 func (d *decoder) stream(o *object, s *System, f shortForm, others []*System) models.Stream {
 	st := models.Stream{Name: o.name("name", ""), Pos: o.n.at}
 	st.Partitions = int(o.count("partitions", 1, 1, maxPartitions))
+	d.standsFor(o, s, st.Name)
 	st.MessageSize = o.messageSize(f.size)
 	st.Home = o.str("home", "")
 	if st.Home != "" {

@@ -33,6 +33,7 @@ type System struct {
 	producer models.ProducerGroup // defaults of its clients
 	consumer models.ConsumerGroup
 
+	standsFor     map[string]int  // by stream; see Scenario.StandsFor
 	groupPerTopic bool            // the short form has given each topic a consumer group of its own
 	external      map[string]bool // the clients of a served cluster, see ReadEntry
 

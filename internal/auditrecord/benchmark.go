@@ -34,6 +34,9 @@ type Rates struct {
 	Setup   result.Text
 }
 
+// AssumedLoad is among Rates.Assumed if the files state no load.
+const AssumedLoad = "load"
+
 // Rate is a sustainable rate in messages per second.
 type Rate struct {
 	Value result.Number

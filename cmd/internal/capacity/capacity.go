@@ -43,6 +43,8 @@ type cluster struct {
 	sys      *scenarios.System  // with the message sizes after compression
 	load     scenarios.PeakLoad // with those before it
 	ratio    float64            // see Options.CompressionRatio
+	weights  []int              // the streams' shares of an assumed load; nil: by their partitions
+	clients  int                // the producers of an assumed load, once they have been doubled
 	bench    *runner.Bench
 	progress func(run i18n.Text)
 }
@@ -113,7 +115,9 @@ func (opt Options) clusters() (clusters []*cluster, err error) {
 
 // of returns a cluster like c for a system of a scenario.
 func (c cluster) of(sc *scenarios.Scenario, sys *scenarios.System) *cluster {
-	c.sc, c.sys, c.load = sc, compressed(sys, c.ratio), sys.PeakLoad()
+	sys = c.assumeLoad(sc, sys)
+	c.sc, c.load = sc, sys.PeakLoad()
+	c.sys = compressed(sys, c.ratio)
 	return &c
 }
 
@@ -121,13 +125,13 @@ func (c cluster) of(sc *scenarios.Scenario, sys *scenarios.System) *cluster {
 func (c *cluster) measure(ctx context.Context, target float64) (System, error) {
 	out := System{
 		Name: c.name, Model: c.sys.Model, Digest: c.digest(), SLO: result.Seconds(int64(c.sc.SLO)),
-		MessageSize: float(number(c.load.MessageSize)), Load: float(number(c.load.Rate)), Notes: c.notes(),
+		MessageSize: float(number(c.load.MessageSize)), Load: float(number(c.written().PeakLoad().Rate)), Notes: c.notes(),
 	}
-	healthy := &search{cluster: c, failure: noFailure}
-	saturated, err := healthy.survey(ctx, 0)
+	healthy, saturated, err := c.saturate(ctx)
 	if err != nil {
 		return out, err
 	}
+	c = healthy.cluster
 	out.Config, out.Setup = saturated.Config, c.setup(saturated.Measurement)
 	if err := healthy.measure(ctx, saturated.firstGuess(), c.statedRate(), target); err != nil {
 		return out, err
@@ -137,19 +141,16 @@ func (c *cluster) measure(ctx context.Context, target float64) (System, error) {
 		return out, err
 	}
 	out.States = append(out.States, state)
-	failures, err := c.failures(ctx, saturated.Measurement, healthy.rate())
-	if err != nil {
-		return out, err
-	}
-	for _, s := range failures {
-		guess, err := s.guessAfterFailure(ctx, healthy.rate())
+	var failures []*search
+	for _, candidates := range c.listFailures(saturated.Measurement, healthy.rate()) {
+		s, guess, err := healthy.chooseFailure(ctx, candidates)
 		if err == nil {
 			err = s.measure(ctx, guess, c.statedRate(), target)
 		}
 		if err != nil {
 			return out, err
 		}
-		out.States = append(out.States, s.state())
+		failures, out.States = append(failures, s), append(out.States, s.state())
 	}
 	if c.statedRate() > 0 && healthy.rate() > 0 {
 		out.CatchUp = c.catchUp(healthy.best, failures[0], c.statedRate())
@@ -176,6 +177,10 @@ func (c *cluster) notes() []i18n.Text {
 	}
 	if c.sc.Assumed.Load {
 		notes = append(notes, i18n.T("The load is assumed, so there is no headroom or catch-up. Write your own, and remove `load` from `assumed`."))
+	}
+	if c.sc.AssumesClients() {
+		notes = append(notes, i18n.T("As in `mqsim compare`, all partitions or queues get equal shares, and clients are added until a server is saturated "+
+			"or more do not help."))
 	}
 	if note := c.compressionNote(); !note.IsZero() {
 		notes = append(notes, note)

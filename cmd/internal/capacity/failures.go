@@ -21,18 +21,9 @@ var failoverTimes = []sim.Time{sim.Minute, 6 * sim.Minute}
 // lightRate is a rate that a cluster of some capacity sustains after any failure that it survives.
 func lightRate(capacity float64) float64 { return round(max(lowestRate, min(capacity/10, 200))) }
 
-// failures returns a search for the worst loss of a broker, and one for that of a zone if there are zones. It returns
-// none if the healthy cluster has no capacity.
+// failures returns the worst of each kind that listFailures gives.
 func (c *cluster) failures(ctx context.Context, healthy *runner.Measurement, capacity float64) (worst []*search, err error) {
-	var zones []*search
-	for _, zone := range c.sys.ZoneNames() {
-		down := slices.DeleteFunc(slices.Clone(c.sys.Hosts), func(host string) bool { return c.sys.ZoneOf(host) != zone })
-		zones = append(zones, &search{cluster: c, failure: zoneDown, zone: zone, down: down})
-	}
-	for _, candidates := range [][]*search{c.listBrokerFailures(healthy), zones} {
-		if len(candidates) == 0 || capacity == 0 {
-			continue
-		}
+	for _, candidates := range c.listFailures(healthy, capacity) {
 		s, err := worstOf(ctx, candidates, lightRate(capacity))
 		if err != nil {
 			return nil, err
@@ -40,6 +31,26 @@ func (c *cluster) failures(ctx context.Context, healthy *runner.Measurement, cap
 		worst = append(worst, s)
 	}
 	return worst, nil
+}
+
+// listFailures returns the searches for the loss of a broker, and those for the loss of a zone if there are zones. It returns
+// none if the healthy cluster has no capacity.
+func (c *cluster) listFailures(healthy *runner.Measurement, capacity float64) [][]*search {
+	var zones []*search
+	for _, zone := range c.sys.ZoneNames() {
+		down := slices.DeleteFunc(slices.Clone(c.sys.Hosts), func(host string) bool { return c.sys.ZoneOf(host) != zone })
+		zones = append(zones, &search{cluster: c, failure: zoneDown, zone: zone, down: down})
+	}
+	return slices.DeleteFunc([][]*search{c.listBrokerFailures(healthy), zones}, func(kind []*search) bool { return len(kind) == 0 || capacity == 0 })
+}
+
+// chooseFailure returns the worst of some failures of the healthy cluster that s has measured, and the rate at which to begin its search.
+func (s *search) chooseFailure(ctx context.Context, candidates []*search) (worst *search, guess float64, err error) {
+	worst, err = worstOf(ctx, candidates, lightRate(s.rate()))
+	if err == nil {
+		guess, err = worst.guessAfterFailure(ctx, s.rate())
+	}
+	return worst, guess, err
 }
 
 // listBrokerFailures returns a search for the loss of each candidate, the one with the most leaders first.

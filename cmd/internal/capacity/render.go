@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/report"
 )
@@ -113,6 +114,9 @@ func (r *Report) benchmarks() (entries []benchmark) {
 			}
 			if i := slices.IndexFunc(s.Runs, func(p Point) bool { return p.Offered == s.Rate }); i >= 0 {
 				e.Extra = fmt.Sprintf("%s MB/s (%s), p50 >= %s s, p99 >= %s s\n%s", megabytes(float64(s.Bytes)), s.Basis, s.Runs[i].P50, s.Runs[i].P99, e.Extra)
+			}
+			if sys.Setup.assumes(assumedLoad) {
+				e.Extra += "\n" + i18n.Join(sys.Setup.items(sys.Model), "; ").En
 			}
 			entries = append(entries, e)
 		}

@@ -29,7 +29,7 @@ func TestAssumptionsAreMarked(t *testing.T) {
 	for _, format := range []string{"table", "markdown", "html"} {
 		out := text(t, sys, format)
 		assert.Contains(t, out, "3 brokers, each with 16 cores (assumed), 1 disk of 2 MB/s, fsync", format)
-		assert.Contains(t, out, "6 partitions, 3 producers (assumed)", format)
+		assert.Contains(t, out, "6 partitions, 12 producers (assumed)", format)
 		assert.Contains(t, out, "The p99 is a lower bound", format)
 		assert.NotContains(t, out, "the scenario sends", format)
 		assert.Equal(t, 1, strings.Count(out, "headroom"), "only the note that there is none")

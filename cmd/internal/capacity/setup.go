@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
@@ -36,7 +37,7 @@ const (
 	assumedFsync      = "disk.fsync"
 	assumedLink       = "network.bandwidth"
 	assumedPartitions = "partitions"
-	assumedLoad       = "load"
+	assumedLoad       = auditrecord.AssumedLoad
 )
 
 func (c *cluster) setup(healthy *runner.Measurement) *Setup {

@@ -62,16 +62,24 @@ func (r *Report) table(lang string) layout.Table {
 	for i, title := range []i18n.Msg{"system", "state", "messages/s", "range", "MB/s", "headroom", "limited by"} {
 		t.Columns = append(t.Columns, layout.Column{Title: title.In(lang), Right: i >= 2 && i <= headroomColumn})
 	}
-	headroom := false
+	headroom, assumed := false, false
 	for _, sys := range r.Systems {
 		name := sys.Name
 		for _, s := range sys.States {
+			load := s.headroomText(sys.Load)
+			if sys.Setup.assumes(assumedLoad) {
+				load, assumed = i18n.T("assumed").In(lang), true
+			}
 			t.Rows = append(t.Rows, layout.Row(name, s.Failure.label().In(lang), s.rateText(), s.rangeText(), megabytes(float64(s.Bytes)),
-				s.headroomText(sys.Load), s.limitLabel().In(lang)))
+				load, s.limitLabel().In(lang)))
 			name, headroom = "", headroom || s.Headroom != nil
 		}
 	}
-	if !headroom {
+	switch {
+	case headroom:
+	case assumed: // such a load has no headroom
+		t.Columns[headroomColumn] = layout.Column{Title: i18n.T("load").In(lang)}
+	default:
 		t.Columns = slices.Delete(t.Columns, headroomColumn, headroomColumn+1)
 		for i, row := range t.Rows {
 			t.Rows[i] = slices.Delete(row, headroomColumn, headroomColumn+1)

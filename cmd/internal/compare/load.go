@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
-	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
@@ -18,15 +17,12 @@ import (
 
 // This file gives both sides of a cluster the scenario with which their rates are measured.
 //
-// A deployment states no load. Both sides get the same one, so that only the cluster differs: each topic or queue that both have gets a
-// share by its larger number of partitions. Any other is idle, since a new topic does not take the traffic of the old ones.
+// A deployment states no load, so package capacity assumes one. Both sides get the same, so that only the cluster differs: each topic or
+// queue that both have gets a share by its larger number of partitions. Any other is idle, since a new topic does not take the traffic of
+// the old ones.
 
-const (
-	// assumedPartitions is for a cluster whose files name no topic or queue.
-	assumedPartitions = 12
-	// maxMerged is the most partitions that one stream of a scenario can have.
-	maxMerged = 2000
-)
+// maxMerged is the most partitions that one stream of a scenario can have.
+const maxMerged = 2000
 
 // steady is a system of a scenario whose rates can be measured.
 type steady struct {
@@ -36,21 +32,7 @@ type steady struct {
 	weights []int
 }
 
-// findSystem returns the system with its load.
-func (s steady) findSystem() *scenarios.System {
-	sys := *s.scenario.System(s.name)
-	sys.Streams = slices.Clone(sys.Streams)
-	for i, weight := range s.weights {
-		stream := &sys.Streams[i]
-		if weight == 0 {
-			stream.Producers, stream.Consumers = nil, nil
-			continue
-		}
-		stream.Producers = slices.Clone(stream.Producers)
-		stream.Producers[0].Rate = []models.RateStep{{Milli: 1000 * int64(weight)}}
-	}
-	return &sys
-}
+func (s steady) findSystem() *scenarios.System { return s.scenario.System(s.name) }
 
 // with returns the system after some --set and without some keys; false if it cannot have them.
 func (s steady) with(sets, removed []string) (steady, bool) {
@@ -68,7 +50,7 @@ func (s steady) digest() string {
 	sc.Duration, sc.Warmup = 0, 0
 	sc.Drain = workload.Drain{}
 	sc.Hardware.Capacity = 0
-	return fmt.Sprintf("%x", sha256.Sum256(fmt.Appendln(nil, sc.Canonical(s.name), sc.Seed, sc.Assumed, s.weights)))
+	return fmt.Sprintf("%x", sha256.Sum256(fmt.Appendln(nil, sc.Canonical(s.name), sc.Seed, sc.Assumed, sc.StandsFor(s.findSystem()), s.weights)))
 }
 
 // topic is a topic or queue of a deployment, with its real number of partitions.
@@ -76,11 +58,11 @@ type topic = importer.Stream
 
 // listTopics returns those that carry the applications' messages, by name.
 func listTopics(c *importer.Cluster) map[string]*topic {
-	fallback, _ := strconv.Atoi(c.Partitions.Value)
 	topics := map[string]*topic{}
 	for _, t := range c.Declared {
 		name := cmp.Or(cmp.Or(t.Names...), t.Name)
-		if t.Temporary() || (c.Model == "kafka" && strings.HasPrefix(name, "_")) {
+		t.Partitions = c.LoadedPartitions(&t)
+		if t.Partitions == 0 {
 			continue
 		}
 		if t.Vhost != "" && t.Vhost != "/" {
@@ -90,7 +72,6 @@ func listTopics(c *importer.Cluster) map[string]*topic {
 		// The load is sent to each queue itself, and no message dies.
 		routes := func(v importer.Value) bool { return strings.Contains(v.Name, "dead-letter") }
 		t.Settings, t.Policy = slices.DeleteFunc(slices.Clone(t.Settings), routes), slices.DeleteFunc(slices.Clone(t.Policy), routes)
-		t.Partitions = cmp.Or(t.Partitions, fallback, 1)
 
 		isUnusable := func(replicas []int) bool {
 			return len(replicas) != len(t.Assignment[0]) || len(replicas) == 0 || slices.Contains(replicas, 0)
@@ -167,8 +148,8 @@ func writeSteady(own, other *importer.Cluster) (*importer.Page, []int) {
 	var weights []int
 	c.Name = c.Model
 	c.Streams, weights = mergeTopics(listTopics(own), listTopics(other))
-	if c.Partitions.Value == "" && other.Partitions.Value == "" {
-		c.Partitions = importer.Value{Name: "partitionsPerTopic", Value: strconv.Itoa(assumedPartitions)}
+	if c.Partitions.Value == "" && other.Partitions.Value != "" { // the change is from or to the broker's default, and no guess
+		c.Partitions = importer.Value{Name: "partitionsPerTopic", Value: "1"}
 	}
 
 	inv := importer.Inventory{Clusters: []*importer.Cluster{&c}}

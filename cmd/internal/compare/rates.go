@@ -125,7 +125,7 @@ func (m *rateMeter) measure(ctx context.Context, name string, systems ...steady)
 
 		rates[i] = m.known[s.digest()]
 		if rates[i] == nil {
-			wg.Go(func() { rates[i], errs[i] = capacity.MeasureRates(ctx, s.scenario, s.findSystem()) })
+			wg.Go(func() { rates[i], errs[i] = capacity.MeasureRates(ctx, s.scenario, s.findSystem(), s.weights) })
 		}
 		if m.opt.Audit.Jobs == 1 {
 			wg.Wait()

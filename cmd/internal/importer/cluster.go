@@ -74,6 +74,8 @@ type Cluster struct {
 	cpu []Value // the cores and their speed; nil if the files do not limit them
 	tls Value   // without a value if nothing is known to be encrypted
 
+	deadLettered map[string]bool // the queues that get nothing but dead letters
+
 	abridged      bool     // Streams lacks some kinds
 	cutPartitions bool     // Partitions is less than the files say
 	streamsAsRead string   // see AllStreams
@@ -130,6 +132,10 @@ type Stream struct {
 	Managed bool
 	// Vhost is the virtual host of such an entry, if it is a queue and the files name one.
 	Vhost string
+
+	// standsFor is the sum of Cluster.LoadedPartitions over all that the stream is an example of, if isExample.
+	standsFor int
+	isExample bool
 }
 
 // Fact is something about the cluster as it is that wants a look.

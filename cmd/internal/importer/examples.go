@@ -21,18 +21,21 @@ const (
 )
 
 // examplesOf returns one stream for all topics or queues that have the same settings.
-func examplesOf(declared []Stream) (examples []Stream) {
+func (c *Cluster) examplesOf(declared []Stream) (examples []Stream) {
 	index := map[string]int{}
 	for _, s := range declared {
 		key := s.signature()
 		i, known := index[key]
 		if !known {
 			index[key] = len(examples)
-			examples = append(examples, s.example())
+			e := s.example()
+			e.standsFor, e.isExample = c.LoadedPartitions(&s), true
+			examples = append(examples, e)
 			continue
 		}
 		e := &examples[i]
 		e.Names = append(e.Names, s.Names...)
+		e.standsFor += c.LoadedPartitions(&s)
 		if s.Partitions > 0 && min(s.Partitions, maxPartitions) != e.Partitions && e.Why.IsZero() {
 			e.Why = i18n.T("of this topic; the others differ in their number of partitions")
 		}

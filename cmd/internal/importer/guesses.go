@@ -1,9 +1,12 @@
 package importer
 
 import (
+	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
+	"github.com/mqsim/mqsim/cmd/internal/importer/deployment"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -31,6 +34,21 @@ func (c *Cluster) knowsPartitions() bool {
 		!slices.ContainsFunc(c.Declared, func(s Stream) bool {
 			return len(s.Names) == 1 && !isInternal(s.Names[0]) && (s.Partitions == 0 || s.Partitions > maxPartitions)
 		})
+}
+
+// LoadedPartitions returns the real number of partitions of a declared topic or queue, or 0 if applications send nothing to it:
+// it is temporary, belongs to a tool, or gets only dead letters.
+func (c *Cluster) LoadedPartitions(s *Stream) int {
+	isOfTool := c.Model == "kafka" && strings.HasPrefix(cmp.Or(cmp.Or(s.Names...), s.Name), "_")
+	if s.Temporary() || isOfTool || c.getsDeadLetters(s) {
+		return 0
+	}
+	fallback, _ := strconv.Atoi(c.Partitions.Value) // 0 if the files give none
+	return cmp.Or(s.Partitions, fallback, 1)
+}
+
+func (c *Cluster) getsDeadLetters(s *Stream) bool {
+	return len(s.Names) > 0 && c.deadLettered[s.Names[0]] && !deployment.UnresolvedName(s.Names[0])
 }
 
 // writeWorkload writes the load of the clusters that have no streams of their own.

@@ -491,10 +491,8 @@ func (k *rabbitCluster) queues() {
 	for _, q := range b.Queues {
 		k.Declared = append(k.Declared, k.stream(q, cmp.Or(q.Kind, b.DefaultTypes[q.Vhost], usual)))
 	}
-	dead := k.deadQueues()
-	k.setExamples(examplesOf(slices.DeleteFunc(slices.Clone(k.Declared), func(s Stream) bool {
-		return dead[s.Names[0]] && !deployment.UnresolvedName(s.Names[0])
-	})))
+	k.deadLettered = k.deadQueues()
+	k.setExamples(k.examplesOf(slices.DeleteFunc(slices.Clone(k.Declared), func(s Stream) bool { return k.getsDeadLetters(&s) })))
 	if !slices.ContainsFunc(k.Declared, func(s Stream) bool { return !s.Temporary() }) {
 		vhost := b.Queues[0].Vhost
 		k.Undeclared = k.stream(&deployment.Queue{Name: anyQueueName, Vhost: vhost, Durable: true}, cmp.Or(b.DefaultTypes[vhost], usual))

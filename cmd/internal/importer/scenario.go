@@ -215,6 +215,9 @@ func (s *Stream) write(p *Page, lang string) {
 	if s.Partitions > 1 || (s.Why.En != "" && s.Section == models.Topic) {
 		p.Add(4, "partitions: "+strconv.Itoa(s.Partitions), s.Why.In(lang), s.At)
 	}
+	if s.isExample && s.standsFor != s.Partitions {
+		p.Add(4, "standsFor: "+strconv.Itoa(min(s.standsFor, scenarios.MaxStandsFor)), say(lang, "partitions or queues that capacity loads"), Place{})
+	}
 	if len(s.Assignment) > 0 {
 		p.Add(4, "assignment: "+strings.ReplaceAll(fmt.Sprint(s.Assignment), " ", ", "), "", s.At)
 	}

@@ -77,7 +77,7 @@ func (k *kafkaCluster) declareTopics() {
 			used = append(used, s)
 		}
 	}
-	k.setExamples(examplesOf(used))
+	k.setExamples(k.examplesOf(used))
 }
 
 // stream returns a topic with its settings. number maps the ids in the files to the brokers of the scenario.

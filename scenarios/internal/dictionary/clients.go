@@ -5,6 +5,8 @@ var ClientKeys = List{
 	{"producers", "The producers of a stream. Each entry describes producers with the same settings: [{count: 2, rate: 100}]."},
 	{"consumers", "The consumers of a stream. Each entry describes consumers with the same settings: [{count: 1}]."},
 	{"partitions", "The number of partitions or queues of a stream (default 1). For `add-partitions`: the new total."},
+	{"standsFor", "The number of partitions or queues of all topics for which a stream is an example. Under an assumed load, `capacity` and `compare` " +
+		"measure that many, and 0 leaves the stream idle. `import` writes it, and `run` ignores it."},
 	{"backlog", "Messages that are sent and acknowledged before the load starts: {messages: 5000}."},
 	{"messages", "The number of messages in the backlog."},
 	{"count", "The number of clients (default 1)."},

@@ -323,7 +323,7 @@ func (l *Language) operationSchema() js {
 func (l *Language) streamSchema() js {
 	return mappingOf(js{
 		"name": str(""), "partitions": integer(1, l.MaxPartitions), "messageSize": ref("size"), "home": str("a host"), "assignment": assignmentSchema(),
-		"topic": ref("topic"), "queue": ref("queue"), "policy": ref("policy"),
+		"topic": ref("topic"), "queue": ref("queue"), "policy": ref("policy"), "standsFor": integer(0, 1_000_000),
 		"backlog":   mappingOf(js{"messages": integer(1, 100_000_000)}, "messages"),
 		"producers": arrayOf(clientGroup(models.ProducerSection, l.Tables, js{"count": integer(1, l.MaxClients), "rate": ref("rate"), "to": ref("words")}, "rate")),
 		"consumers": arrayOf(clientGroup(models.ConsumerSection, l.Tables, js{"count": integer(1, l.MaxClients)})),
