@@ -161,11 +161,11 @@ func (f Figure) wordNote() i18n.Text {
 		parts = append(parts, i18n.Textf("budget %s", f.row.Budget))
 	}
 
-	if f.IsLoadAssumed {
-		parts = append(parts, i18n.T("assumed load"))
-	}
 	if !f.Limit.IsZero() {
 		parts = append(parts, i18n.Textf("limit: %s", f.Limit))
+	}
+	if f.IsLoadAssumed {
+		parts = append(parts, i18n.T("assumed load"))
 	}
 	return i18n.Join(parts, "; ")
 }

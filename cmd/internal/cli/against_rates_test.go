@@ -35,7 +35,7 @@ func TestFewerCPUsFailUntilTheyAreAccepted(t *testing.T) {
 	code, out := runInAction("compare -q --against HEAD . --out json=c.json --out verdict-markdown=c.md")
 	require.Equal(t, codeFail, code, out)
 	require.Contains(t, out, "::error file=compose.yml,line=8,")
-	require.Regexp(t, `✗ +healthy +sustainable throughput +\S+/s +\S+/s +-[45]\d % +assumed load; limit: CPU of n1\n(.*\n)*.*rest on guesses`, out)
+	require.Regexp(t, `✗ +healthy +sustainable throughput +\S+/s +\S+/s +-[45]\d % +limit: CPU of n1; assumed load\n(.*\n)*.*rest on guesses`, out)
 
 	var c gate.Comparison
 	data, _ := os.ReadFile("c.json")
@@ -52,7 +52,7 @@ func TestFewerCPUsFailUntilTheyAreAccepted(t *testing.T) {
 	files{"c.json": "", "c.md": ""}.Write(t, ".")
 	requireGate(t, "HEAD . --budget sustainable_throughput=70% --lang zh", codeOK, `可持续吞吐量.*-[45]\d %`)
 	require.Equal(t, "./compose.yml rabbitmq.cpu=0.01\n", acceptPrinted(t, out))
-	requireGate(t, "HEAD .", codeOK, `healthy .* accepted; assumed load; limit`)
+	requireGate(t, "HEAD .", codeOK, `healthy .* accepted; limit`)
 }
 
 func TestClustersOfOneNameHaveTheirOwnRates(t *testing.T) {
