@@ -35,6 +35,7 @@ type probeSample struct {
 	acked, delivered, failed          int
 	unacked, unconsumed, unreplicated int
 	ends                              []int64 // of the leaders' logs, by partition
+	copied                            []int64 // the ends of the slowest replicas' logs, by partition
 	stored                            []int64 // the bytes of message bodies in all logs, by host ID
 }
 
@@ -63,16 +64,16 @@ func (x *execution) probeSample() probeSample {
 		unacked: h.Messages() + x.driver.Unsent() - len(h.Acked), unconsumed: h.Unreceived(),
 		ends: make([]int64, len(h.Parts())), stored: make([]int64, len(x.w.Hosts)),
 	}
-	slowest := slices.Repeat([]int64{math.MaxInt64}, len(s.ends))
+	s.copied = slices.Repeat([]int64{math.MaxInt64}, len(s.ends))
 	x.holdings(func(part uint32, replica models.Holding) {
-		slowest[part] = min(slowest[part], replica.End)
+		s.copied[part] = min(s.copied[part], replica.End)
 		if replica.Leads {
 			s.ends[part] = replica.End
 		}
 		s.stored[replica.Host.ID] += replica.End * int64(h.Streams[replica.Stream].MessageSize)
 	})
 	for part, end := range s.ends {
-		s.unreplicated += int(max(0, end-slowest[part]))
+		s.unreplicated += int(max(0, end-s.copied[part]))
 	}
 	return s
 }
@@ -115,7 +116,7 @@ func (p Probe) isDecided(w window, isLongEnough, isOverdrawn bool) bool {
 // needsRounds reports whether only the replicas seem to fall behind, in a window too short to hold two of their rounds.
 // No budget ends such a probe, since the phase of the rounds would decide it.
 func (p Probe) needsRounds(w window) bool {
-	if p.Rough || p.Rate == 0 || w.length() >= 2*lagSwing {
+	if p.Rough || p.Rate == 0 || w.length() >= 2*w.round() {
 		return false
 	}
 	return max(w.trend(unacked), w.trend(unconsumed)) <= Tolerance*p.Rate && w.trend(unreplicated) > Tolerance*p.Rate
@@ -179,8 +180,25 @@ func (w window) trend(backlog func(probeSample) int) float64 {
 // replicaTrend is the slope of the replicas' lag. Where they copy in rounds, that lag is a sawtooth, and a part of a tooth
 // looks like growth. So it compares ends of the window that each hold a whole round, or else its halves.
 func (w window) replicaTrend() float64 {
-	round := slices.IndexFunc(w.samples, func(s probeSample) bool { return s.meters.At-w.first().meters.At >= min(lagSwing, w.length()/2) })
-	return w.trendBetween(unreplicated, max(round, len(w.samples)/4))
+	end := w.first().meters.At + min(w.round(), w.length()/2)
+	n := slices.IndexFunc(w.samples, func(s probeSample) bool { return s.meters.At >= end })
+	return w.trendBetween(unreplicated, max(n, len(w.samples)/4))
+}
+
+// round bounds the time in which replicas copy once: twice the longest pause of one that lacked messages, to allow for the transfer and
+// for what the samples miss. It is short for followers that fetch all the time, whose lag therefore needs to grow only a little to count.
+func (w window) round() sim.Time {
+	var pause sim.Time
+	for part := range w.first().copied {
+		since := w.first()
+		for _, s := range w.samples {
+			if s.copied[part] != since.copied[part] || since.copied[part] >= since.ends[part] {
+				since = s
+			}
+			pause = max(pause, s.meters.At-since.meters.At)
+		}
+	}
+	return min(2*pause, lagSwing)
 }
 
 // trendBetween is the slope of a backlog. It is 0 for one that only swings: in the last n samples, it is back at its mean

@@ -9,10 +9,12 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
-// lagWindow samples the replicas' lag, which is given as the time that 100,000 messages/s take to cause it.
+// lagWindow samples a partition that gets 100,000 messages/s. Its replica's lag is given as the time in which they add up to it.
 func lagWindow(length sim.Time, lag func(at sim.Time) sim.Time) (w window) {
+	messages := func(in sim.Time) int64 { return int64(100_000 * in / sim.Second) }
 	for at := sim.Time(0); at <= length; at += length / 30 {
-		w.samples = append(w.samples, probeSample{meters: &usage.Reading{At: at}, unreplicated: int(100_000 * lag(at) / sim.Second)})
+		end, copied := messages(sim.Second+at), messages(sim.Second+at-lag(at))
+		w.samples = append(w.samples, probeSample{meters: &usage.Reading{At: at}, ends: []int64{end}, copied: []int64{copied}, unreplicated: int(end - copied)})
 	}
 	return w
 }
@@ -32,11 +34,14 @@ func TestASawtoothIsNoGrowingLag(t *testing.T) {
 }
 
 func TestALagThatGrowsIsFoundWithinASwing(t *testing.T) {
-	for _, length := range []sim.Time{30 * sim.Millisecond, 300 * sim.Millisecond, 3 * sim.Second} {
-		w := lagWindow(length, func(at sim.Time) sim.Time { return at / 20 })
-		assert.InEpsilon(t, 5000, w.replicaTrend(), 0.01, length)
+	for _, length := range []sim.Time{150 * sim.Millisecond, 300 * sim.Millisecond, 3 * sim.Second} {
+		batches := length / 40
+		w := lagWindow(length, func(at sim.Time) sim.Time { return at/20 + at%batches })
+		assert.InEpsilon(t, 5000, w.replicaTrend(), 0.2, length)
+		assert.True(t, Probe{Rate: 100_000}.isDecided(w, true, true), "a follower that never pauses needs no longer run")
 	}
 
-	w := lagWindow(600*sim.Millisecond, func(at sim.Time) sim.Time { return at/4 + at%(110*sim.Millisecond) })
-	assert.InEpsilon(t, 25_000, w.replicaTrend(), 0.2, "beneath a sawtooth")
+	const round = 110 * sim.Millisecond
+	w := lagWindow(600*sim.Millisecond, func(at sim.Time) sim.Time { return at - at/round*round*2/3 })
+	assert.InEpsilon(t, 100_000/3, w.replicaTrend(), 0.2, "each round copies two thirds of what is new")
 }
