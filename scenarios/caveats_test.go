@@ -30,7 +30,7 @@ func TestReleases(t *testing.T) {
 	kafka := tableOf("kafka")
 	for written, want := range map[string][2]string{
 		"3.9": {"3.9.1", "3.9"}, "3.9.2": {"3.9.2", "3.9"}, "3.8": {"3.8.1", "3.9"}, "3.7.0": {"3.7.0", "3.6"},
-		"4.0": {"4.0.1", "4.1"}, "0.8.2": {"0.10.2.2", "0.10"}, "4.3": {"4.3.1", "4.3"}, "4.9": {"4.9", "4.4"},
+		"4.0": {"4.0.2", "4.1"}, "0.8.2": {"0.10.2.2", "0.10"}, "4.3": {"4.3.2", "4.3"}, "4.9": {"4.9", "4.4"},
 	} {
 		release, err := kafka.FindRelease(written)
 		require.NoError(t, err)
@@ -58,7 +58,7 @@ func TestNewerVersionsAreCalledSo(t *testing.T) {
 	}
 	release, err := tableOf("kafka").FindRelease("4.0.99")
 	require.NoError(t, err)
-	require.Regexp(t, "^version 4.0.99"+newer+".* known bugs of 4.0.1", release.Caveat.En)
+	require.Regexp(t, "^version 4.0.99"+newer+".* known bugs of 4.0.2", release.Caveat.En)
 	_, problems := Load("s.yaml", []byte(zoned+`systems: {kafka: {version: "4.99", broker: {of.tomorrow: 1}}}`))
 	require.Contains(t, problems.String(), "has no such broker setting, and 4.99"+newer)
 }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../scenario.schema.json
 name: fsync-fails
-x-source: 'rocketmq#2706, fixed by #9713 after 5.3.3'
+x-source: 'rocketmq#2706, fixed by #9713 in 5.3.4'
 x-class: known
 title: {en: "fsync returns an error, and then the machine loses power", zh: "fsync 报错，随后机器断电"}
 lesson:

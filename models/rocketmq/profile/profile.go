@@ -44,10 +44,12 @@ var table = models.Table{
 			Doc: "a send blocks its thread while waiting first for the flush and then for the slave; slaves sync metadata every 60 s; no DLedger"},
 		{Name: "4.9", Last: "4.9.8", Built: true,
 			Doc: "the last 4.x release: the broker waits for flush and replication in parallel, and a SYNC_MASTER without a slave returns a status other than SEND_OK"},
-		{Name: "5.3", Last: "5.3.3", Built: true, Doc: "adds inSyncReplicas, controller mode and acting masters; slaves reject pulls unless slaveReadEnable is set"},
+		{Name: "5.3", Last: "5.3.4", Built: true,
+			Doc: "adds inSyncReplicas, controller mode and acting masters; slaves reject pulls unless slaveReadEnable is set; " +
+				"from 5.3.4, a failed fsync is no longer treated as successful"},
 		{Name: "5.5", Last: "5.5.1", Built: true,
-			Doc: "a failed fsync is no longer treated as successful; a master stops waiting for a disconnected replica without waiting for the controllers to " +
-				"confirm its removal; recovery reads at most ten CommitLog files"},
+			Doc: "a master stops waiting for a disconnected replica without waiting for the controllers to confirm its removal; " +
+				"recovery reads at most ten CommitLog files"},
 	},
 	OtherReleases: strings.Fields(`3.2.6 3.4.6 3.5.8 4.0.0 4.1.0 4.2.0 4.4.0 4.5.2 4.6.1 4.7.1 4.8.0 5.0.0 5.1.4 5.2.0 5.4.0`),
 	Sections:      []models.Section{models.Broker, models.Topic, models.ProducerSection, models.ConsumerSection},

@@ -27,7 +27,7 @@ var quirks = []models.Quirk{
 		Doc: "A slave that was offline for longer than the retention time never catches up."},
 	{Name: "blank-slave-newest-file", Where: classic("", ""), Built: true, Source: "#3661, #9580",
 		Doc: "An empty slave replicates only from the newest CommitLog file onwards."},
-	{Name: "fsync-error-ignored", Where: until("5.4"), Built: true, Source: "#2706, #5235, #9713; MappedFile.flush",
+	{Name: "fsync-error-ignored", Where: until("5.3.4"), Built: true, Source: "#2706, #5235, #9713; MappedFile.flush",
 		Doc: "A failed fsync is treated as successful, so a message that got SEND_OK with SYNC_FLUSH can be lost in a power failure."},
 	{Name: "timeout-eats-retries", Client: true, Where: everywhere, Built: true, Source: "#760, #1921, #4720, #7295",
 		Doc: "All attempts of a send share one timeout, so one that times out leaves no time for a retry on another broker to be answered."},

@@ -98,7 +98,7 @@ func (s *Store) flush(q *mappedQueue, leastPages int64, own owner) bool {
 }
 
 // flushDone moves the flushed position. A failed fsync moves it too: MappedFile.flush logs what
-// force() throws and goes on (before 5.4; #2706, #9713).
+// force() throws and goes on (before 5.3.4; #2706, #9713).
 func (s *Store) flushDone(op syncOp, err error) {
 	if op.m == nil {
 		return

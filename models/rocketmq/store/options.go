@@ -74,7 +74,7 @@ type Options struct {
 	RecoverFiles    int      `setting:"commitLogRecoverMaxNum"` // most files that recovery reads, 0: any number
 	CheckpointEvery sim.Time // 0: only with the thorough flush of queues; 5.3.3: 1 s
 	CheckCRC        bool     `setting:"checkCRCOnRecover"`
-	// FsyncErrors: a failed fsync does not move the flushed position (since 5.4, #9713).
+	// FsyncErrors: a failed fsync does not move the flushed position (since 5.3.4, #9713).
 	FsyncErrors bool
 	// RetryFlush: a send under SYNC_FLUSH gets up to 1000 flushes instead of two.
 	RetryFlush bool `since:"5.2"`
