@@ -81,6 +81,8 @@ func (c *Cluster) brokerConfig(i int, r *models.Resolved) *broker.Config {
 	if g.Consumer = profile.ServesConsumerProtocol(r); g.Consumer {
 		g.Assignors = profile.ServerAssignors(r.Str(s, "group.consumer.assignors"))
 		g.Upgrade, g.Downgrade = profile.MigratesGroups(r)
+		checksJoins := r.AtLeast("4.3.1") || (r.AtLeast("4.2.2") && !r.AtLeast("4.3"))
+		g.RefusesClassic = checksJoins && !g.Upgrade && !g.Downgrade
 	}
 	r.Fill(s, &conf.Txn)
 	return &conf

@@ -122,3 +122,29 @@ faults: [{at: 3s, action: kill, selector: controller}]
 	}
 	require.Len(t, split, 2)
 }
+
+// GroupMetadataManager.throwIfClassicMemberCannotJoinConsumerGroup is in 4.2.2 and from 4.3.1. A consumer that it refuses gives up,
+// so nobody takes over when the other member stops.
+func TestADisabledMigrationKeepsClassicMembersOut(t *testing.T) {
+	runs := overSeeds(t, `
+name: classic-joins-late
+duration: 45s
+streams:
+  - name: t0
+    producers: [{rate: 10}]
+    consumers: [{group: g, group.protocol: consumer}, {group: g, start: 5s}]
+systems:
+  v421: {model: kafka, version: "4.2.1", broker: {group.consumer.migration.policy: disabled, offsets.topic.num.partitions: 1}}
+  v422: {like: v421, version: "4.2.2"}
+  v430: {like: v421, version: "4.3.0"}
+  v431: {like: v421, version: "4.3.1"}
+  allowed: {like: v431, broker: {group.consumer.migration.policy: downgrade}}
+faults: [{at: 15s, duration: 28s, action: stop, selector: consumer-0}]
+`, 2)
+	for system, refused := range map[string]bool{"v421": false, "v422": true, "v430": false, "v431": true, "allowed": false} {
+		for _, downtime := range valuesOf(runs, system, "read_downtime") {
+			require.Equal(t, refused, downtime >= result.Int(27), "%s: %v s", system, downtime)
+		}
+		require.Equal(t, []result.Number{0, 0}, valuesOf(runs, system, "violations"), system)
+	}
+}

@@ -40,7 +40,7 @@ type club struct {
 	out   strings.Builder
 }
 
-// group partitions=4 [assignor=range] [fenced-stay-out]
+// group partitions=4 [assignor=range] [fenced-stay-out] [refuses-classic] [empty-starts-afresh] [follows-assignor]
 func newClub(t *testing.T, d *datadriven.TestData) *club {
 	h := &club{epoch: map[string]int32{}, ids: map[string]string{}, names: map[string]string{}}
 	h.f, h.k = newFake()
@@ -56,6 +56,12 @@ func newClub(t *testing.T, d *datadriven.TestData) *club {
 			h.k.cfg.AssignmentInterval = sim.Time(number(t, a.Vals[0])) * sim.Millisecond
 		case "fenced-stay-out":
 			h.k.cfg.FencedStayOut = true
+		case "refuses-classic":
+			h.k.cfg.RefusesClassic = true
+		case "empty-starts-afresh":
+			h.k.cfg.EmptyStartsAfresh = true
+		case "follows-assignor":
+			h.k.cfg.FollowsAssignor = true
 		default:
 			t.Fatalf("group has no %s", a.Key)
 		}

@@ -50,6 +50,13 @@ type Config struct {
 	Assignors          []string // group.consumer.assignors, the default first
 	// Upgrade and Downgrade: a group may change its protocol while it has members (group.consumer.migration.policy).
 	Upgrade, Downgrade bool
+	// RefusesClassic: no member with the classic protocol may join members with the consumer protocol
+	// (throwIfClassicMemberCannotJoinConsumerGroup).
+	RefusesClassic bool
+	// EmptyStartsAfresh: AssignmentInterval does not delay the first member of a group that has become empty (consumerGroupFenceMembers).
+	EmptyStartsAfresh bool `since:"4.3.2"`
+	// FollowsAssignor: a heartbeat that changes the preferred assignor asks for a new assignment (hasPreferredServerAssignorChanged).
+	FollowsAssignor bool `since:"4.3.2"`
 	// FencedStayOut: a member that was fenced cannot join again under its id before its session has ended
 	// (KAFKA-19233).
 	FencedStayOut bool `quirk:"fenced-member-stays-out"`

@@ -181,7 +181,7 @@ func (t *change) replace(m consumerMember, id string) {
 }
 
 // subscribe takes over what a heartbeat says of its member. It reports whether the member reads something else now
-// (hasMemberSubscriptionChanged).
+// (hasMemberSubscriptionChanged), or has changed the group's assignor where that counts.
 func (t *change) subscribe(id string, s memberUpdate) bool {
 	m := consumerMember{id: id}
 	if old := t.g.consumer.member(id); old != nil {
@@ -198,8 +198,10 @@ func (t *change) subscribe(id string, s memberUpdate) bool {
 	if slices.Equal(m.value(), old.value()) {
 		return false
 	}
+	first := t.k.cfg.Assignors[0]
+	assignor := t.g.consumer.preferred(first)
 	t.add(memberKey(keyMember, t.g.name, id), m.value())
-	return !slices.Equal(m.topics, old.topics)
+	return !slices.Equal(m.topics, old.topics) || (t.k.cfg.FollowsAssignor && t.g.consumer.preferred(first) != assignor)
 }
 
 // sizes are the topics that somebody reads, as the metadata know them (computeSubscriptionMetadata).
@@ -268,6 +270,10 @@ func (t *change) fence(id string) {
 		t.add(groupKey(keyTopics, t.g.name), t.k.topicsValue(sizes))
 	}
 	t.raise()
+	if g := t.g.consumer; t.k.cfg.EmptyStartsAfresh && len(g.members) == 0 {
+		t.add(groupKey(keyTargetEpoch, t.g.name), epochValue(g.epoch))
+		g.assignAt = 0
+	}
 }
 
 // remove writes a member's tombstones.

@@ -119,7 +119,7 @@ func (g *group) joinAmong(c *sim.Conn, req *wire.JoinGroupRequest) {
 	t := change{k: k, g: g}
 	id, e := req.Member, wire.None
 	switch {
-	case !ok || !g.consumer.supports(req.Protocols, id):
+	case k.cfg.RefusesClassic || !ok || !g.consumer.supports(req.Protocols, id):
 		e = wire.InconsistentGroupProtocol
 	case id == "" && req.Instance == "":
 		id, e = wire.RandomUUID(k.env.Rand()), wire.MemberIDRequired
