@@ -191,7 +191,7 @@ func checkGreen(t *testing.T, runs []observation, file *result.File) {
 			return in.Side == result.WriteSide && (in.Open || in.Quiet > 0 || in.To >= o.Window[1])
 		}
 		writes, _ := impact.MeasureService(o.Result, result.WriteSide) // a stop can be a part of a longer incident
-		if !writes.Down.Open && !slices.ContainsFunc(o.Incidents, lasts) {
+		if !writes.Stopped.Open && !writes.Down.Open && !slices.ContainsFunc(o.Incidents, lasts) {
 			harms = append(harms, o.findStoppedProducers()...)
 		}
 		if o.Stuck != "" {
