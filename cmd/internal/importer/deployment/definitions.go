@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/dlclark/regexp2"
+	"github.com/dlclark/regexp2/v2"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer/product"
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
