@@ -2,7 +2,7 @@
 # It runs as user 10001. To write to a directory of the host, run it as yourself:
 #
 #   docker run --rm --user "$(id -u):$(id -g)" -v "$PWD:/data" -w /data mqsim run failover -o report.txt
-FROM golang:1.26 AS build
+FROM golang:1.27 AS build
 WORKDIR /src
 COPY . .
 RUN CGO_ENABLED=0 go build -trimpath -o /mqsim ./cmd/mqsim

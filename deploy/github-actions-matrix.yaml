@@ -18,7 +18,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-go@v7
-        with: {go-version: 1.26.x, check-latest: true}
+        with: {go-version: 1.27.x, check-latest: true}
       - run: go build -o mqsim ./cmd/mqsim
       - name: sweep
         # 1 and 3 are findings and INVALID runs: the merge reports them.
@@ -40,7 +40,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-go@v7
-        with: {go-version: 1.26.x, check-latest: true}
+        with: {go-version: 1.27.x, check-latest: true}
       - uses: actions/download-artifact@v8
         with: {pattern: "lines-${{ matrix.model }}-*", merge-multiple: true}
       - run: go build -o mqsim ./cmd/mqsim

@@ -16,7 +16,7 @@ import (
 	_ "unsafe" // for go:linkname
 )
 
-// These are the first entries of two tables that have 47 in Go 1.26 and 1.27. The waits are found by name and the effect is
+// These are the first entries of two tables that have 47 in Go 1.27. The waits are found by name and the effect is
 // tested before use, so a new release of Go needs no change here as long as the tables keep their names and element types.
 
 //go:linkname idleWaitReasons runtime.isIdleInSynctest

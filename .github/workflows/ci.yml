@@ -12,7 +12,7 @@ jobs:
       - uses: actions/checkout@v7
         with: {fetch-depth: 0}  # the linter tells new lines from old ones by the history
       - uses: actions/setup-go@v7
-        with: {go-version: 1.26.x, check-latest: true}
+        with: {go-version: 1.27.x, check-latest: true}
       - uses: actions/setup-node@v7
         with: {node-version: 24}
       - uses: actions/setup-java@v6

@@ -16,7 +16,7 @@ jobs:
         with:
           ref: ${{ github.event.workflow_run.head_sha || github.sha }}
       - uses: actions/setup-go@v7
-        with: {go-version: 1.26.x, check-latest: true}
+        with: {go-version: 1.27.x, check-latest: true}
       - run: go run ./cmd/mqsim play --static dist/mqsim-page
       - uses: actions/upload-pages-artifact@v5
         with: {path: dist/mqsim-page}

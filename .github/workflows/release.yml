@@ -17,7 +17,7 @@ jobs:
       - uses: actions/checkout@v7
         with: {persist-credentials: false}
       - uses: actions/setup-go@v7
-        with: {go-version: 1.26.x, check-latest: true}
+        with: {go-version: 1.27.x, check-latest: true}
       - name: Check that the tag is the program's version
         run: go run ./cmd/mqsim version | grep -Fx "mqsim ${GITHUB_REF_NAME#v}"
       - run: make dist

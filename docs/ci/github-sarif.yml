@@ -15,7 +15,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-go@v7
-        with: {go-version: "1.26", cache: false}
+        with: {go-version: "1.27", cache: false}
       - id: program
         uses: actions/cache@v5
         with: {path: ~/go/bin/mqsim, key: "mqsim-${{ runner.os }}-${{ runner.arch }}-${{ env.MQSIM_REVISION }}"}

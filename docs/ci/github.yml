@@ -18,7 +18,7 @@ jobs:
       - uses: actions/checkout@v7
         with: {fetch-depth: 2}  # the merge commit, and its first parent: the target branch as it was merged
       - uses: actions/setup-go@v7
-        with: {go-version: "1.26", cache: false}
+        with: {go-version: "1.27", cache: false}
       - id: program
         uses: actions/cache@v5
         with: {path: ~/go/bin/mqsim, key: "mqsim-${{ runner.os }}-${{ runner.arch }}-${{ env.MQSIM_REVISION }}"}
@@ -41,7 +41,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-go@v7
-        with: {go-version: "1.26", cache: false}
+        with: {go-version: "1.27", cache: false}
       - id: program
         uses: actions/cache@v5
         with: {path: ~/go/bin/mqsim, key: "mqsim-${{ runner.os }}-${{ runner.arch }}-${{ env.MQSIM_REVISION }}"}

@@ -1,7 +1,7 @@
 # A complete GitLab job. A merge request gets a verdict and a table of loss, downtime and sustainable throughput, and fails if it makes a
 # cluster worse. On the default branch, the job keeps all figures as artifacts. Include it in .gitlab-ci.yml.
 mqsim:
-  image: golang:1.26
+  image: golang:1.27
   stage: test  # if your `stages` lack this one, name one of them
   # It has no rules, so it joins your pipelines and starts no merge request pipeline, which would replace them as the merge check.
   # If your own jobs start such pipelines by their rules, and not by `workflow: rules`, give it the same rules.
