@@ -21,7 +21,7 @@ import {comparisonOf} from './free-compare.js';
  * @property {SmallRun | null} before the same actions before the last switch
  * @property {any} card the interview question, if the run is the last of its task
  * @property {import('./free-view.js').ClusterView} view
- * @property {ReturnType<import('./free-player.js').findCue>} cue
+ * @property {ReturnType<typeof import('./free-player.js').findCue>} cue
  * @property {{act: (action: Action) => void, flip: (option: Option) => void, startAgain: () => void, goToCue: () => void,
  *   open: (scenario: string) => void, go: (hash: string) => void}} moves
  */

@@ -205,7 +205,7 @@ export class SequenceView {
     // The gaps take what the cards leave of the room.
     this.hosts.style.setProperty('--gap', '0px');
     const [least, enough] = this.measureGaps(single);
-    let gap = 0;
+    let gap;
     for (; ; this.size++) {
       this.el.dataset.size = CARD_SIZES[this.size];
       const lines = single ? new Set(columns.flat().map(el => el.offsetTop)).size : Math.max(...columns.map(c => c.length));
