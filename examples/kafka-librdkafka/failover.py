@@ -6,7 +6,6 @@ Inject faults with `mqsim fault` once it has printed "warm".
     mqsim serve --kafka 3 &
     python failover.py 127.0.0.1:19092
 """
-from __future__ import annotations
 
 import select
 import sys

@@ -5,7 +5,6 @@
 
 The variable BUG plants a bug: commit-first, no-dedup or acks1. ../README.md has the commands that find them.
 """
-from __future__ import annotations
 
 import contextlib
 import os
