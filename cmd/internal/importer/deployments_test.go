@@ -142,10 +142,10 @@ func TestShell(t *testing.T) {
 		`echo 'x=$1; return; x=0' >| /l.sh; . /l.sh 7; echo $x`:                                  "7",
 		`echo 1 > /a; rm /a >&2; echo 2 >> /a; mv /a /b; echo 3 >> /a; cat /b /a`:                "2\n3",
 		`echo -n a= > /a; echo 2 >> /a; echo 3 | tee /b; cp -n /b /a; echo $(</a)`:               "3\na=2",
-		`echo 'n=$N' | envsubst`:                                                         "n=3",
-		`id=$(fetch-id); echo ${id:3} $((id + 1))`:                                       "${unknown} ${unknown}",
-		`role=a; if probe >&2; then role=b; fi; echo $role`:                              "${unknown}",
-		`until probe; do sleep 1; done >&2; [ -z "$REQUIRED" ] && exit 1; echo continue`: "continue",
+		`echo 'n=$N' | envsubst`:                                                                 "n=3",
+		`id=$(fetch-id); echo ${id:3} $((id + 1))`:                                               "${unknown} ${unknown}",
+		`role=a; if probe >&2; then role=b; fi; echo $role`:                                      "${unknown}",
+		`until probe; do sleep 1; done >&2; [ -z "$REQUIRED" ] && exit 1; echo continue`:         "continue",
 	} {
 		got, _ := evaluated("{ " + script + "\n} > /out")
 		require.Equal(t, want, got, script)
