@@ -140,7 +140,7 @@ func TestReadErrors(t *testing.T) {
 		{"unknown key", `{"schema": "mqsim.result/v1", "version": "9.0", "foo": 1}`, `x.json: json: unknown field "foo" (the file was written by mqsim 9.0, this is ` + result.Version + `)`},
 		{"verdict", strings.ReplaceAll(string(good), `"verdict": "fail"`, `"verdict": "maybe"`), `results[0]: verdict "maybe"`},
 		{"number", strings.Replace(string(good), `"ended": 66.2`, `"ended": 6e99`, 1), `x.json:28:13: "6e99"`},
-		{"count", strings.Replace(string(good), "1234567", "1e+05", 1), "x.json:29:24: results.events_total cannot be a JSON number 1e+05"},
+		{"count", strings.Replace(string(good), "1234567", "1e+05", 1), "x.json:29:24: results.0.events_total cannot be a JSON number 1e+05"},
 		{"type", strings.Replace(string(good), `"system": "kafka-acks1"`, `"system": 7`, 1), "cannot be a JSON number"},
 		{"window", strings.Replace(string(good), "[2,60]", "[60,2]", 1), "window [60, 2] is not a valid time range"},
 		{"cut off", string(good[:len(good)/2]), "unexpected end"},
