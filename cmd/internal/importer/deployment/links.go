@@ -95,11 +95,8 @@ var ListenerAddress = lazyregexp.New(`://[^,]*`)
 func ListenersOf(value string) (out []Listener) {
 	for _, entry := range strings.Split(value, ",") {
 		if name, address, ok := strings.Cut(strings.Trim(entry, " \t\n\"'"), "://"); ok {
-			l := Listener{Name: strings.ToUpper(name), Host: address}
-			if i := strings.LastIndexByte(address, ':'); i >= 0 {
-				l.Host, l.Port = address[:i], address[i+1:]
-			}
-			out = append(out, l)
+			host, port, _ := strings.CutLast(address, ":")
+			out = append(out, Listener{Name: strings.ToUpper(name), Host: host, Port: port})
 		}
 	}
 	return out
