@@ -24,7 +24,7 @@ import (
 // Two releases of kafka-clients are needed, because 4.0 removed old versions of requests (KIP-896).
 const (
 	client3 = "3.9.1"
-	client4 = "4.1.0"
+	client4 = "4.4.0"
 )
 
 // apiVersion is a kind of request in one version.
