@@ -34,14 +34,13 @@ finish() {
   ! grep -q '^FAILED' "$work/steps"
 }
 
-# install_tools installs Chromium and a font for the pages, Maven for the Java clients, and jq, if it can.
+# install_tools installs Chromium and a font for the pages, and jq, if it can. Debian's JDK and Maven are too old for the fixtures.
 install_tools() {
   local missing=()
   command -v chromium > /dev/null || missing+=(chromium)
   command -v jq > /dev/null || missing+=(jq)
   # The layout tests measure text, in Chinese too. Debian's fallback, DejaVu Sans, is wider than the page's fonts and has no Chinese.
   fc-list --quiet 'Noto Sans CJK SC' 2> /dev/null || missing+=(fonts-noto-cjk)
-  { command -v mvn && command -v javac; } > /dev/null || missing+=(default-jdk-headless maven)
   if [ ${#missing[@]} -gt 0 ] && [ "$(id -u)" = 0 ] && command -v apt-get > /dev/null; then
     apt-get update -qq
     apt-get install -qq -y --no-install-recommends "${missing[@]}" > /dev/null

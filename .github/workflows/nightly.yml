@@ -18,9 +18,16 @@ jobs:
       - uses: actions/setup-go@v7
         with: {go-version: 1.27.x, check-latest: true}
       - uses: actions/setup-node@v7
-        with: {node-version: 24}
+        with: {node-version: 26}
       - uses: actions/setup-java@v6
-        with: {distribution: temurin, java-version: 17}
+        with: {distribution: temurin, java-version: 25}
+      - uses: actions/setup-python@v6
+        with: {python-version: "3.15"}
+      - name: Install Maven 3.10
+        run: |
+          mvn -B -q dependency:unpack -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory="$RUNNER_TEMP" \
+            -DmarkersDirectory="$RUNNER_TEMP"
+          echo "$RUNNER_TEMP/apache-maven-3.10.3/bin" >> "$GITHUB_PATH"
       - uses: mamba-org/setup-micromamba@v3
       - run: sudo apt-get update -qq && sudo apt-get install -qq -y fonts-noto-cjk  # the layout tests measure text
       - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0  # real brokers run in user namespaces
