@@ -246,9 +246,9 @@ func (n *Notes) ReadJSON(text string, at Place) *Tree {
 	if err == nil {
 		return t
 	}
-	// The offsets in the errors of a Decoder are not those in the text.
-	if syntax, ok := errors.AsType[*json.SyntaxError](json.Unmarshal(p.text, new(json.RawMessage))); ok &&
-		!errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF) {
+	// After More, the end of the text is a syntax error like any other. Decode tells the two apart.
+	err = json.NewDecoder(strings.NewReader(text)).Decode(new(json.RawMessage))
+	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
 		n.Fail(p.place(max(0, min(int(syntax.Offset)-1, len(text)))), "", "not JSON: %s", syntax)
 	} else {
 		n.Fail(p.place(len(text)), "", "not JSON: the file ends too early")
