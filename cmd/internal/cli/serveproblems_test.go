@@ -34,7 +34,7 @@ func forgetfulPublisher() {
 	check(nil, ch.QueueBind("billing", "", "orders", false, nil))
 	closed := conn.NotifyClose(make(chan *amqp.Error, 1))
 	check(exec.Command("mqsim", "fault", "kill", "n1", "duration=1s").Output())
-	<-closed
+	<-closed //nolint:errcheck // the kill causes this error
 
 	conn, ch = connect()
 	check(nil, ch.Confirm(false))
