@@ -24,6 +24,9 @@ func (l language) bottleneckText(r *result.Result) string {
 			}
 		}
 	}
+	if r.Metrics["offered_rate"].IsNever() { // such producers pause only while they wait
+		return l.say(labelAwaitingAcks)
+	}
 	return l.limitText(nil)
 }
 

@@ -13,13 +13,14 @@ import (
 // This file has what reports add for a benchmark: a run at the maximum rate, an overloaded one, or one of --vary.
 
 const (
-	labelOffered     i18n.Msg = "offered"
-	labelAchieved    i18n.Msg = "achieved"
-	labelLimit       i18n.Msg = "bottleneck"
-	labelUnsaturated i18n.Msg = "nothing saturated"
-	labelBeforeFault i18n.Msg = "before\nfault"
-	labelDuringFault i18n.Msg = "during\nfault"
-	labelAfterFault  i18n.Msg = "after\nfault"
+	labelOffered      i18n.Msg = "offered"
+	labelAchieved     i18n.Msg = "achieved"
+	labelLimit        i18n.Msg = "bottleneck"
+	labelUnsaturated  i18n.Msg = "nothing saturated"
+	labelAwaitingAcks i18n.Msg = "waiting for responses"
+	labelBeforeFault  i18n.Msg = "before\nfault"
+	labelDuringFault  i18n.Msg = "during\nfault"
+	labelAfterFault   i18n.Msg = "after\nfault"
 )
 
 // isBenchmark reports whether a run was about throughput, by design or because the load was too much.

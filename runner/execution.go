@@ -176,7 +176,7 @@ func prepare(how manner, sc *scenarios.Scenario, sys *scenarios.System, seed uin
 	cfg := sc.Config(sys)
 	cfg.Served = how.served
 	if hardware.SharedCPU {
-		cfg.Host.CPU = sim.NewCPU(hardware.Cores)
+		cfg.Host.CPU = sim.NewCPU(hardware.Cores, hardware.CPULimit)
 	}
 	var err error
 	if x.cluster, err = modelNamed(sys.Model).Build(x.w, cfg); err != nil {

@@ -26,6 +26,7 @@ type Hardware struct {
 	Memory       int64    // of a host, bytes
 	ClientNIC    int64    // of a client's host; 0: NIC
 	CPUSpeed     int64    // in thousandths; 0: 1000
+	CPULimit     int64    // in thousandths of a core, if cpu.cores has a fraction; Cores is then rounded up
 	TLS          sim.TLS  // which connections are encrypted
 }
 
@@ -61,8 +62,11 @@ func (h Hardware) NetSpec() sim.NetSpec {
 
 // HostSpec is a template of a server host. With SharedCPU the caller sets CPU.
 func (h Hardware) HostSpec() sim.HostSpec {
-	return sim.HostSpec{Cores: h.Cores, NIC: h.NIC, Disks: 1, Disk: h.DiskSpec(), Server: true, Memory: h.Memory, CPUSpeed: h.CPUSpeed}
+	return sim.HostSpec{Cores: h.Cores, CPULimit: h.CPULimit, NIC: h.NIC, Disks: 1, Disk: h.DiskSpec(), Server: true, Memory: h.Memory, CPUSpeed: h.CPUSpeed}
 }
+
+// MilliCores is cpu.cores in thousandths.
+func (h Hardware) MilliCores() int64 { return cmp.Or(h.CPULimit, 1000*int64(h.Cores)) }
 
 func profileNames() []string {
 	var out []string
@@ -141,11 +145,23 @@ func (h *Hardware) readDisk(disk *object) {
 }
 
 func (h *Hardware) readCPU(cpu *object) {
-	h.Cores = int(cpu.count("cores", int64(h.Cores), 1, 256))
+	milli := unit(cpu, "cores", "a number of cores (4, 1.5)", h.MilliCores(), parseCores)
+	h.Cores, h.CPULimit = int((milli+999)/1000), 0
+	if milli%1000 != 0 {
+		h.CPULimit = milli
+	}
 	h.SharedCPU = cpu.boolean("shared", h.SharedCPU)
 	h.Memory = cpu.deviceSize("memory", h.Memory)
 	h.CPUSpeed = unit(cpu, "speed", "a factor (0.5, 2)", h.CPUSpeed, parseSpeed)
 	cpu.done()
+}
+
+func parseCores(text string) (int64, error) {
+	milli, ok := models.ParseMilli(text)
+	if !ok || milli < 1 || milli > 256_000 {
+		return 0, i18n.Errorf("%q is not a number of cores between 0.001 and 256", text)
+	}
+	return milli, nil
 }
 
 func parseSpeed(text string) (int64, error) {

@@ -55,11 +55,7 @@ type Load struct {
 func (h *Host) Load() Load {
 	now := h.W.Now()
 	l := Load{Throttled: h.slow > 0, NIC: max(h.out.backlog(now), h.in.backlog(now))}
-	ends := h.CPU.ends
-	l.Working = len(ends) > 0 && ends[0] > now
-	if len(ends) == h.CPU.cores {
-		l.CPU = max(0, ends[len(ends)-1]-now)
-	}
+	l.CPU, l.Working = h.CPU.backlog(now)
 	for _, s := range h.services {
 		if s.proc == nil {
 			continue

@@ -16,6 +16,8 @@ type HostSpec struct {
 	Memory int64
 	// CPUSpeed is the speed of a core in thousandths of the one that the models' costs assume; 0 means 1000.
 	CPUSpeed int64
+	// CPULimit caps the total time of its threads, in thousandths of a core, as for a container; 0 means no limit.
+	CPULimit int64
 }
 
 // Range is a span of time from which a value is drawn.
@@ -63,7 +65,7 @@ func newHost(w *World, id HostID, name string, spec HostSpec) *Host {
 	h.out.rate = newRate(cmp.Or(spec.NIC, w.Net.spec.Bandwidth))
 	h.in.rate = h.out.rate
 	if h.CPU == nil {
-		h.CPU = NewCPU(spec.Cores)
+		h.CPU = NewCPU(spec.Cores, spec.CPULimit)
 	}
 	for i := range max(spec.Disks, 1) {
 		h.Disks = append(h.Disks, newDisk(h, i, spec.Disk))

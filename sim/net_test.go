@@ -262,7 +262,7 @@ func TestLaneServesInOrderAndCoresAreShared(t *testing.T) {
 
 func TestHostsShareCores(t *testing.T) {
 	w := NewWorld(1, NetSpec{})
-	cpu := NewCPU(1)
+	cpu := NewCPU(1, 0)
 	var logs [2]*probe
 	for i := range logs {
 		h := w.AddHost(fmt.Sprint("h", i), HostSpec{CPU: cpu})

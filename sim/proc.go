@@ -55,9 +55,6 @@ type Proc struct {
 	Host    *Host
 	W       *World
 	Service *Service
-	// Contention is the serial fraction of Amdahl's law, in thousandths: work takes that much longer for each other
-	// core that is busy. A program may set it when it boots; otherwise a server has ServerContention.
-	Contention int64
 
 	node     NodeID
 	dead     bool
@@ -67,6 +64,7 @@ type Proc struct {
 	coster   Coster
 	items    []item
 	lanes    []lane
+	carriers []carrier // see UseCarriers
 
 	// of the callback that runs now
 	lane  int
@@ -122,7 +120,7 @@ type lane struct {
 	free    Time // when the last item's blocking calls return
 	active  bool // an item is scheduled
 	blocked bool // by a call that does not return
-	fair    bool // see ShareCores
+	share   share
 	queue   []uint32
 	head    int
 
@@ -191,16 +189,14 @@ func (p *Proc) Held() Time {
 // Charge makes the present callback take d longer: its lane is held, what it sends later leaves later.
 func (p *Proc) Charge(d Time) { p.debt += d }
 
-// Compute is Charge for CPU work. It counts as use of the cores but delays no other thread, since a kernel preempts long computations.
+// Compute is Charge for CPU work.
 func (p *Proc) Compute(cost Time) {
 	if cost > 0 {
-		cost = p.Host.cpuTime(cost)
-		p.Host.CPU.busy += cost
-		p.Charge(cost)
+		p.Until(p.work(p.lane, cost, p.Clock()))
 	}
 }
 
-// Background occupies a core with work that no callback waits for.
+// Background books work that no callback waits for.
 func (p *Proc) Background(cost Time) { p.book(-1, cost, 0) }
 
 // Charged returns how much longer the present callback takes because of Charge and of calls to slow disks.
@@ -214,9 +210,8 @@ func (p *Proc) Rand(label string) *Rand {
 // SetApp installs the application above a client.
 func (p *Proc) SetApp(a App) { p.app = a }
 
-// SetAppThreads gives the application the threads on which it calls its client library. They make one call after the other, and so
-// share the cores as in ShareCores.
-func (p *Proc) SetAppThreads(threads *Pool) { p.appThreads, threads.fair = threads, true }
+// SetAppThreads gives the application the threads on which it calls its client library.
+func (p *Proc) SetAppThreads(threads *Pool) { p.appThreads = threads }
 
 // AppWork books a call of the client library on a thread of the application, and returns when the call ends.
 func (p *Proc) AppWork(cost Time) Time {
@@ -305,6 +300,10 @@ func (p *Proc) die(reason Detail, itself bool) {
 func (p *Proc) vanish() {
 	for lane := range p.lanes {
 		p.Service.lanes[lane] = p.laneUse(lane)
+		p.Host.CPU.abandon(p.Now(), &p.lanes[lane].share)
+	}
+	for i := range p.carriers {
+		p.Host.CPU.abandon(p.Now(), &p.carriers[i].share)
 	}
 	for _, pool := range p.Service.pools {
 		pool.abandon(p.Now())
@@ -427,13 +426,9 @@ func (p *Proc) book(lane int, cost, from Time) Time {
 	if cost <= 0 {
 		return at
 	}
-	end, took := p.Host.CPU.serve(p.Now(), p.Host.cpuTime(cost), p.contention())
-	end = max(end, at+took) // no core stays idle for work that cannot begin yet
+	end := p.work(lane, cost, at)
 	if lane >= 0 {
 		l := &p.lanes[lane]
-		if l.fair && end > at+took {
-			end = min(end, at+p.Host.CPU.stretch(p.Now(), took))
-		}
 		l.booked, l.done, l.took = l.booked+end-at, end, end-at
 	}
 	return end
@@ -500,10 +495,6 @@ func (p *Proc) addLanes(total int) {
 		s.lanes = append(s.lanes, LaneUse{Service: s, Lane: len(s.lanes), Name: s.Name})
 	}
 }
-
-// ShareCores gives a lane an equal share of the cores beside the busy threads of pools, as a kernel does. Those book their work
-// ahead, so a lane that does one small thing after the other would else wait behind all of it each time.
-func (p *Proc) ShareCores(lane int) { p.laneAt(lane).fair = true }
 
 // LaneBusy reports whether new work on a lane would have to wait for earlier work.
 func (p *Proc) LaneBusy(lane int) bool { return p.laneAt(lane).busy() }

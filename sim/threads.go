@@ -17,9 +17,10 @@ func PerKiB(cost Time, bytes int) Time { return cost * Time(bytes) / 1024 }
 
 // Thread does one piece of work at a time, in the order in which the work is booked.
 type Thread struct {
-	pool *Pool
-	free Time // when it is through with what is booked
-	busy Time // in all: running, waiting for a core, and held
+	pool  *Pool
+	share share
+	free  Time // when it is through with what is booked
+	busy  Time // in all: running, waiting for a core, and held
 }
 
 // Do books work that reaches the thread at a time, and returns when it is done. The thread does not idle for work that
@@ -27,7 +28,8 @@ type Thread struct {
 func (t *Thread) Do(from, cost Time) Time {
 	p := t.pool.proc
 	now := p.Now()
-	onCore, took := p.Host.CPU.serve(now, p.Host.cpuTime(cost), p.contention())
+	cost = p.Host.cpuTime(cost)
+	shared := p.Host.CPU.book(now, &t.share, cost, t.free < now && from >= now)
 	start := max(t.free, now)
 	ahead := from > now
 	if t.free < from {
@@ -36,25 +38,15 @@ func (t *Thread) Do(from, cost Time) Time {
 	if !ahead {
 		start = max(t.free, from)
 	}
-	waits := onCore-took > now // for a core
-	if waits && t.pool.fair {
-		onCore = min(onCore, start+p.Host.CPU.stretch(now, took))
-	}
-	t.free = start + took
-	if waits {
-		t.free = max(t.free, onCore)
-	}
+	t.free = max(start+cost, shared)
 	t.busy += t.free - start
-	return max(t.free, from+took)
+	return max(t.free, from+cost)
 }
 
-// Continue books work that follows the present callback on the same core, and returns when it is done. It does not wait for a
-// core, but later work of other threads waits the longer.
-func (t *Thread) Continue(cost Time) Time {
-	p := t.pool.proc
-	_, took := p.Host.CPU.serve(p.Now(), p.Host.cpuTime(cost), p.contention())
-	t.HoldUntil(p.Clock()+took, took)
-	return p.Clock() + took
+// Interleave is Do for an event loop, which takes this work in its next round, ahead of the backlog of other connections.
+// That backlog ends the later. A round is assumed to last for a time slice.
+func (t *Thread) Interleave(from, cost Time) Time {
+	return min(t.Do(from, cost), from+timeSlice+t.pool.proc.Host.atSpeed(t.pool.proc.Host.WouldTake(cost)))
 }
 
 // Hold keeps the thread from other work for a time in which it needs no core of its own.
@@ -90,7 +82,6 @@ type Pool struct {
 	PoolSpec
 	proc    *Proc
 	size    int
-	fair    bool      // see Proc.ShareCores
 	threads []*Thread // the first size of them take work
 }
 
@@ -116,8 +107,7 @@ func (p *Proc) Thread(name string) *Thread { return p.Pool(PoolSpec{Name: name},
 // Resize changes the number of threads.
 func (p *Pool) Resize(n int) {
 	for p.size = min(max(n, 1), maxThreads); len(p.threads) < p.size; {
-		t, cpu := &Thread{pool: p}, p.proc.Host.CPU
-		p.threads, cpu.threads = append(p.threads, t), append(cpu.threads, t)
+		p.threads = append(p.threads, &Thread{pool: p})
 	}
 }
 
@@ -150,6 +140,7 @@ func (p *Pool) Next() *Thread {
 func (p *Pool) abandon(now Time) {
 	for _, t := range p.threads {
 		t.busy, t.free = t.used(now), min(t.free, now)
+		p.proc.Host.CPU.abandon(now, &t.share)
 	}
 }
 

@@ -28,15 +28,11 @@ func TestThreadDoesNotIdleForLaterWork(t *testing.T) {
 	require.Equal(t, 2*Millisecond, thread.Do(0, Millisecond))
 }
 
-func TestThreadThatKeepsItsCoreDelaysOthers(t *testing.T) {
-	p := startOn(HostSpec{Cores: 1}).p
-	require.Zero(t, p.Host.CPU.Wait(0))
-	p.Background(5 * Millisecond)
-	require.Equal(t, 5*Millisecond, p.Host.CPU.Wait(0))
-
-	require.Equal(t, Millisecond, p.Thread("running").Continue(Millisecond))
-	require.Equal(t, 7*Millisecond, p.Thread("waiting").Do(0, Millisecond))
-	require.Zero(t, p.Host.CPU.Wait(8*Millisecond))
+func TestInterleavedWorkPassesABacklogAndDelaysIt(t *testing.T) {
+	thread := startOn(HostSpec{Cores: 4}).p.Thread("selector")
+	thread.Do(0, Second)
+	require.Equal(t, timeSlice+Millisecond, thread.Interleave(0, Millisecond))
+	require.Equal(t, Second+2*Millisecond, thread.Do(0, Millisecond))
 }
 
 func TestPoolIsBoundByItsThreadsAndByTheCores(t *testing.T) {
@@ -56,14 +52,4 @@ func TestLaneWaitsForWorkThatBeginsLater(t *testing.T) {
 	b.p.W.K.Run(Second)
 	require.Equal(t, []string{"6ms timer 1 0", "7ms timer 2 0"}, b.log)
 	require.Equal(t, 2*Millisecond, slices.Collect(b.p.Host.Lanes())[0].Busy)
-}
-
-func TestALaneThatSharesTheCoresPassesBookedWork(t *testing.T) {
-	b := startOn(HostSpec{Cores: 1})
-	b.p.Thread("busy").Do(0, Second)
-	b.p.ShareCores(0)
-	b.p.Work(0, Millisecond, 1, 0)
-	b.p.Work(1, Millisecond, 2, 0)
-	b.p.W.K.Run(2 * Second)
-	require.Equal(t, []string{"2ms timer 1 0", "1.002s timer 2 0"}, b.log, "it has half of the core, and its time counts for the others")
 }

@@ -16,6 +16,7 @@ type Setup struct {
 	Profile       string        `json:"hardware"`
 	Cores         int           `json:"cores"`
 	CPUSpeed      float64       `json:"cpu_speed"`
+	CPULimit      float64       `json:"cpu_limit,omitempty"` // cpu.cores, if that has a fraction
 	Disks         int           `json:"disks"`
 	DiskBandwidth int64         `json:"disk_bandwidth"`
 	Fsync         result.Number `json:"fsync"`
@@ -44,7 +45,8 @@ func (c *cluster) setup(healthy *runner.Measurement) *Setup {
 	h := c.sc.HardwareOf(c.sys)
 	s := &Setup{
 		Brokers: len(healthy.Brokers), Profile: h.Profile, Cores: h.Cores, CPUSpeed: float64(cmp.Or(h.CPUSpeed, 1000)) / 1000,
-		Disks: max(1, c.sc.Config(c.sys).Host.Disks), DiskBandwidth: h.Bandwidth, Fsync: result.Seconds(int64(h.Fsync)), LinkBandwidth: h.NIC,
+		CPULimit: float64(h.CPULimit) / 1000,
+		Disks:    max(1, c.sc.Config(c.sys).Host.Disks), DiskBandwidth: h.Bandwidth, Fsync: result.Seconds(int64(h.Fsync)), LinkBandwidth: h.NIC,
 		TLS: h.TLS.String(), Partitions: len(healthy.Partitions), Producers: c.load.Producers, Consumers: c.load.Consumers, Uncompressed: c.uncompressed(),
 	}
 	if c.compresses() {
@@ -84,6 +86,9 @@ func (s *Setup) items(model string) []i18n.Text {
 		s.marked(assumedDisk, i18n.Pluralf(s.Disks, "%d disk of %s MB/s", "%d disks of %s MB/s", s.Disks, megabytes(float64(s.DiskBandwidth)))),
 		s.marked(assumedFsync, i18n.Textf("fsync in %s", span(float(s.Fsync)))),
 		s.marked(assumedLink, i18n.Textf("a link of %s MB/s", megabytes(float64(s.LinkBandwidth)))),
+	}
+	if s.CPULimit > 0 {
+		hardware[0] = i18n.Textf("a CPU limit of %s", figure(s.CPULimit))
 	}
 	if s.CPUSpeed != 1 {
 		hardware = append(hardware, i18n.Raw("cpu.speed="+figure(s.CPUSpeed)))

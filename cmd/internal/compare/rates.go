@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"maps"
 	"slices"
 	"strconv"
@@ -104,8 +103,7 @@ func align(was, is steady, c *importer.Cluster, t *auditrecord.Throughput) (_, _
 
 	// Without a limit, or on an unknown instance type, the brokers can have more CPUs than before as well as fewer.
 	if slices.ContainsFunc(t.Keys, func(k auditrecord.Key) bool { return k.Name == c.Model+".cpu" && k.New == "" }) {
-		speed := result.Ratio(cmp.Or(before.Hardware.CPUSpeed, 1000), 1000)
-		is, _ = is.with([]string{fmt.Sprint("cpu.cores=", before.Hardware.Cores), "cpu.speed=" + speed.String()}, nil) // they were valid before
+		is, _ = is.with([]string{"cpu.cores=" + result.Ratio(before.Hardware.MilliCores(), 1000).String()}, nil) // it was valid before
 	}
 	return was, is
 }

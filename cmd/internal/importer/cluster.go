@@ -71,8 +71,8 @@ type Cluster struct {
 
 	hardware []Value // see Hardware
 
-	cpu []Value // the cores and their speed; nil if the files do not limit them
-	tls Value   // without a value if nothing is known to be encrypted
+	cpu Value // the cores; zero if the files do not limit them
+	tls Value // without a value if nothing is known to be encrypted
 
 	deadLettered map[string]bool // the queues that get nothing but dead letters
 

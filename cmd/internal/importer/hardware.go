@@ -2,7 +2,6 @@ package importer
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer/deployment"
@@ -29,7 +28,7 @@ func (c *Cluster) sizesOf(brokers []*deployment.Machine) {
 			}
 			return i18n.Raw(m.Instance)
 		}
-		if m.MilliCPU > 0 && c.cpu == nil {
+		if m.MilliCPU > 0 && c.cpu.Value == "" {
 			c.cpu = cpuOf(m, why(func(o *deployment.Machine) bool { return o.MilliCPU != m.MilliCPU }))
 		}
 		if m.Memory > 0 && c.Memory.Value == "" {
@@ -75,19 +74,12 @@ func listHardware(brokers []*deployment.Machine) (list []Value) {
 	return list
 }
 
-// cpuOf returns the keys under cpu for a server. Cores are whole, so a limit of 1.5 becomes two at three quarters of the speed.
-func cpuOf(m *deployment.Machine, why result.Text) []Value {
-	milli := min(m.MilliCPU, maxCores*1000)
-	cores := (milli + 999) / 1000
+// cpuOf returns the key under cpu for a server.
+func cpuOf(m *deployment.Machine, why result.Text) Value {
 	if strings.Contains(m.Instance, ".t3.") {
 		why = i18n.Textf("%s, which sustains only a fraction of this without CPU credits", m.Instance)
 	}
-	keys := []Value{{Name: "cores", Value: strconv.FormatInt(cores, 10), At: m.At, Why: why}}
-	if milli%1000 != 0 {
-		keys = append(keys, Value{Name: "speed", Value: result.Ratio(milli/cores, 1000).String(), At: m.At,
-			Why: i18n.Textf("the CPU limit is %s", result.Ratio(milli, 1000).String())})
-	}
-	return keys
+	return Value{Name: "cores", Value: result.Ratio(min(m.MilliCPU, maxCores*1000), 1000).String(), At: m.At, Why: why}
 }
 
 // writeHardware writes what the files say about the hardware.
@@ -95,7 +87,7 @@ func (c *Cluster) writeHardware(p *Page, indent int, lang string) {
 	for _, device := range []struct {
 		name string
 		keys []Value
-	}{{"cpu", append(slices.Clone(c.cpu), c.Memory)}, {"disk", []Value{c.Disk}}, {"network", []Value{c.tls}}} {
+	}{{"cpu", []Value{c.cpu, c.Memory}}, {"disk", []Value{c.Disk}}, {"network", []Value{c.tls}}} {
 		keys := slices.DeleteFunc(device.keys, func(v Value) bool { return v.Value == "" })
 		if len(keys) > 0 {
 			p.Add(indent, device.name+":", "", Place{})

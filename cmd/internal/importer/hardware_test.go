@@ -29,14 +29,14 @@ func TestCPULimitsAndInstanceTypes(t *testing.T) {
 		return fmt.Sprintf(mskCluster, "broker_node_group_info {\ninstance_type = \""+name+"\"\n}")
 	}
 	for text, want := range map[string][3]string{
-		fmt.Sprintf(strimziCluster, "resources: {limits: {cpu: 200m, memory: 2Gi}}"):                {"1", "0.2", "2GiB"},
+		fmt.Sprintf(strimziCluster, "resources: {limits: {cpu: 200m, memory: 2Gi}}"):                {"0.2", "", "2GiB"},
 		fmt.Sprintf(strimziCluster, "resources: {requests: {cpu: 2}}"):                              {},
 		fmt.Sprintf(strimziCluster, "resources: {limits: {cpu: 1000}}"):                             {"256"},
 		fmt.Sprintf(rabbitResource, ""):                                                             {"2", "", "2GiB"},
-		"services:\n  a: {image: rabbitmq, cpus: 1.5}":                                              {"2", "0.75"},
+		"services:\n  a: {image: rabbitmq, cpus: 1.5}":                                              {"1.5"},
 		"services:\n  a: {image: rabbitmq, cpus: NaN}":                                              {},
 		"services:\n  a: {image: apache/kafka, deploy: {resources: {limits: {cpus: '3'}}}}":         {"3"},
-		"controller: {replicaCount: 3, resourcesPreset: large}\nlisteners: {client: {name: PLAIN}}": {"2", "0.75", "3GiB"},
+		"controller: {replicaCount: 3, resourcesPreset: large}\nlisteners: {client: {name: PLAIN}}": {"1.5", "", "3GiB"},
 		instance("kafka.t3.small"):                                                                  {"2", "", "2GiB"},
 		instance("kafka.m7g.xlarge"):                                                                {"4", "", "16GiB"},
 		instance("kafka.m5.24xlarge"):                                                               {"96", "", "384GiB"},

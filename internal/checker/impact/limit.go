@@ -35,7 +35,7 @@ func (k LimitKind) Range() (lowPercent, highPercent int) {
 	case LimitBandwidth:
 		return 70, 135
 	case LimitWaiting:
-		return 45, 145
+		return 35, 130
 	}
 	return result.RateError()
 }

@@ -28,7 +28,7 @@ func Play(t *testing.T, model models.Model, sc *scenarios.Scenario, sys *scenari
 	w := sim.NewWorld(seed, sc.HardwareOf(sys).NetSpec())
 	cfg := sc.Config(sys)
 	if sc.HardwareOf(sys).SharedCPU {
-		cfg.Host.CPU = sim.NewCPU(sc.HardwareOf(sys).Cores)
+		cfg.Host.CPU = sim.NewCPU(sc.HardwareOf(sys).Cores, 0)
 	}
 	c, err := model.Build(w, cfg)
 	require.NoError(t, err)

@@ -64,6 +64,7 @@ func (vm *VM) Start(p *sim.Proc, index int, creation uint32, s Settings, env Env
 	vm.P, vm.Index, vm.Creation, vm.env = p, index, creation, env
 	vm.hosts, vm.netTick, vm.noBeats = s.Hosts, s.NetTick, s.NoBeats
 	vm.interpreted, vm.embed = s.Interpreted, s.Embed
+	p.UseCarriers()
 	vm.store, vm.wal = p.Thread("message store"), p.Thread("write-ahead log")
 	vm.guid = uint64(index+1)<<56 | uint64(creation&0xffff)<<40
 	vm.names, vm.deadPids = map[string]*Process{}, map[wire.Pid]bool{}

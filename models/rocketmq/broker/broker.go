@@ -546,7 +546,6 @@ type masterEnv Broker
 func (e *masterEnv) Now() sim.Time                          { return e.p.Now() }
 func (e *masterEnv) At(t sim.Time, kind uint16, arg uint32) { e.p.At(t, timerMaster+kind, arg) }
 func (e *masterEnv) Work(cost sim.Time, kind uint16, arg uint32) {
-	e.p.ShareCores(laneWriter + int(arg))
 	e.p.WorkFrom(e.p.Now()+sim.WakeUp, laneWriter+int(arg), cost, timerMaster+kind, arg)
 }
 func (e *masterEnv) Send(c *sim.Conn, m *wire.HAFrame) {

@@ -68,12 +68,10 @@ func (b *Broker) Cost(c *sim.Conn, m any) (lane int, cost sim.Time) {
 	}
 	b.p.Charge(sim.WakeUp)
 	if m, ok := m.(*wire.HAFrame); ok {
-		b.p.ShareCores(laneHA)
 		return laneHA, wire.CostApply + sim.PerKiB(wire.CostApplyKiB, int(m.Bytes))
 	}
 	if _, ok := m.(*wire.HAReport); ok {
 		b.p.Charge(sim.WakeUp) // of GroupTransferService
-		b.p.ShareCores(laneReader)
 		return laneReader, wire.CostReport + wire.CostTransferred
 	}
 	if m, ok := m.(*wire.LedgerMessage); ok && m.Bytes > 0 {
@@ -84,13 +82,15 @@ func (b *Broker) Cost(c *sim.Conn, m any) (lane int, cost sim.Time) {
 
 // receiveCost takes a request through the selector and the codec thread of its connection, and returns the work after them.
 func (b *Broker) receiveCost(d *peer, c *sim.Conn, m any) (lane int, cost sim.Time) {
-	bytes := 0
+	var bytes int
+	var read sim.Time
 	if send, ok := m.(*wire.SendMessageRequest); ok {
 		lane, bytes = -1, send.BodyLen()
-	} else {
+		read = d.selector.Do(b.p.Now(), wire.CostSelectorSend/2+sim.PerKiB(wire.CostSelectorInKiB, bytes))
+	} else { // a selector serves its connections in turn, so only sends wait behind the sends that lie in the sockets
 		lane, cost = costOthers(m)
+		read = d.selector.Interleave(b.p.Now(), wire.CostSelectorSend/2)
 	}
-	read := d.selector.Do(b.p.Now(), wire.CostSelectorSend/2+sim.PerKiB(wire.CostSelectorInKiB, bytes))
 	decoded := d.codec.Do(read, wire.CostCodec+sim.PerKiB(wire.CostCodecKiB, bytes)+tlsCost(c, bytes))
 	d.decoded = max(decoded, d.decoded+1) // a small request does not pass a large one
 	b.p.Until(d.decoded)
@@ -104,7 +104,7 @@ func (b *Broker) write(c *sim.Conn, m wire.Response, cost sim.Time) {
 		if c.Encrypted() {
 			at = d.codec.Do(at, tlsCost(c, size))
 		}
-		at = d.selector.Do(at, cost)
+		at = d.selector.Interleave(at, cost)
 	}
 	c.SendAt(at, m, size)
 }

@@ -14,6 +14,7 @@ import (
 type sendQueue struct {
 	items []queuedSend
 	head  int
+	begun int      // the items before this one have had a thread
 	turn  bool     // Timer(timerSend) is under way or waits for the lock
 	since sim.Time // when the one that has or wants the lock began to
 	armed bool     // Timer(timerFast)
@@ -24,8 +25,9 @@ type sendQueue struct {
 }
 
 type queuedSend struct {
-	c *sim.Conn
-	m *wire.SendMessageRequest // nil: answered already
+	c     *sim.Conn
+	m     *wire.SendMessageRequest // nil: answered already
+	ready sim.Time                 // when its thread asks for the lock
 }
 
 func (q *sendQueue) len() int { return len(q.items) - q.head }
@@ -63,8 +65,10 @@ func (b *Broker) send(c *sim.Conn, m *wire.SendMessageRequest) {
 	case b.queue.len() >= b.cfg.SendCapacity:
 		b.shed(c, m, QueueFull, "[OVERLOAD]system busy, start flow control for a while")
 	default:
-		b.queue.items = append(b.queue.items, queuedSend{c, m})
-		if !b.queue.turn {
+		b.queue.items = append(b.queue.items, queuedSend{c: c, m: m})
+		if b.queue.turn {
+			b.beginSends()
+		} else {
 			b.nextSend()
 		}
 		if !b.queue.armed && b.cfg.FastFailure {
@@ -104,36 +108,30 @@ func (b *Broker) nextSend() {
 		q.head++
 	}
 	if q.head == len(q.items) {
-		q.items, q.head = q.items[:0], 0
+		q.items, q.head, q.begun = q.items[:0], 0, 0
 		return
 	}
 	if q.head >= 1024 && 2*q.head >= len(q.items) {
 		n := copy(q.items, q.items[q.head:])
 		clear(q.items[n:])
-		q.items, q.head = q.items[:n], 0
+		q.items, q.head, q.begun = q.items[:n], 0, q.begun-q.head
 	}
 	q.turn, q.since = true, b.p.Now()
 	q.turns++
-	m := q.items[q.head].m // its thread has begun while others had the lock
-	outside, locked := sendCosts(m)
-	if b.keepsCore(m) {
-		b.p.WorkFrom(b.sendThread().Continue(outside+locked), lanePut, 0, timerSend, 0)
-		return
-	}
-	b.p.WorkFrom(b.sendThread().Do(m.Arrived, outside), lanePut, locked, timerSend, 0)
+	b.beginSends()
+	_, locked := sendCosts(q.items[q.head].m)
+	b.p.WorkFrom(q.items[q.head].ready, lanePut, locked, timerSend, 0)
 }
 
-// keepsCore reports whether a send follows the last one on its core. A thread that finds a backlog does not park, and runs until
-// others have waited for a time slice. If each send queued for a core, a pull or a transfer would get its turn after every few
-// messages, and those would use up the cores. A queue that is younger than a slice is only a burst, and is served in order.
-func (b *Broker) keepsCore(m *wire.SendMessageRequest) bool {
-	if b.cfg.BlockingSends > 0 && len(b.waits) > 0 {
-		return false // its threads park for the flush or the slave
+// beginSends gives the first sends of the queue a thread each. These work side by side until they need the lock.
+func (b *Broker) beginSends() {
+	q, senders := &b.queue, b.threads.senders
+	for q.begun = max(q.begun, q.head); q.begun < min(len(q.items), q.head+senders.Size()); q.begun++ {
+		if it := &q.items[q.begun]; it.m != nil {
+			outside, _ := sendCosts(it.m)
+			it.ready = senders.At(q.turns+q.begun-q.head).Do(it.m.Arrived, outside)
+		}
 	}
-
-	cpu, now := b.p.Host.CPU, b.p.Now()
-	wait := cpu.Wait(now)
-	return wait > 0 && wait < cpu.Slice() && now-m.Arrived > cpu.Slice()
 }
 
 // sendThread has the send that has or wants the lock.

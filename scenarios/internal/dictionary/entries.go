@@ -99,7 +99,7 @@ var HardwareKeys = List{
 	{"disk.bandwidth", "The throughput of a disk."},
 	{"disk.randomAccess", "The extra latency of a non-sequential disk access."},
 	{"disk.capacity", "The size of a disk."},
-	{"cpu.cores", "The number of CPU cores of each server. A client has 8."},
+	{"cpu.cores", "The number of CPU cores of each server. A client has 8. A fraction caps the threads' total time, as a container's CPU limit does."},
 	{"cpu.shared", "Whether all hosts share the same cores, like virtual machines on one computer."},
 	{"cpu.speed", "The speed of a core of servers and clients as a factor (default 1, a current cloud server): with 2, all processing takes half the time."},
 	{"cpu.memory", "The memory of each host."},

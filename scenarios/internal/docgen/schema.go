@@ -164,7 +164,8 @@ func diskSchema() js {
 
 func cpuSchema() js {
 	speed := js{"type": "number", "minimum": 0.001, "maximum": 100}
-	return hardwareKeys("cpu", js{"cores": integer(1, 256), "shared": boolean(), "memory": ref("size"), "speed": speed})
+	cores := js{"type": "number", "minimum": 0.001, "maximum": 256}
+	return hardwareKeys("cpu", js{"cores": cores, "shared": boolean(), "memory": ref("size"), "speed": speed})
 }
 
 func (l *Language) topSchema() js {

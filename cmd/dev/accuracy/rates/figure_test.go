@@ -22,7 +22,6 @@ type source struct {
 	Name, Credit, URL, Setup, Assumed, Scenario string
 
 	Fresh   bool // it was first simulated when the models and their costs were final
-	Fitted  bool // sim.ServerContention is fitted to it, so it is not scored
 	Figures []figure
 }
 

@@ -47,13 +47,12 @@ var disksInParallel = map[string]int64{"rocketmq-sync-2m2s": 2, "rabbitmq-classi
 
 // raisedByWaiting has the rates that break the second law, as the ratio of the rate with the wait to that without it.
 var raisedByWaiting = func() exempt.Table {
-	crowded := exempt.Within(1.1, 4,
-		"batches that wait for nothing fill the master's cores, so each pull of 32 messages waits for one; as little as a quarter is delivered then")
+	gathered := exempt.Within(1.1, 1.25, "a flush gathers the confirms of many messages into one, and the model charges nothing for a write")
 	table := exempt.Table{
-		"rate/rocketmq-async/broker.flushDiskType/delivered_rate":     crowded,
-		"rate/rocketmq-sync-2m2s/broker.flushDiskType/delivered_rate": crowded,
-		"rate/rocketmq-sync-2m2s/broker.brokerRole/sustainable_throughput": exempt.Within(1.1, 1.25,
-			"the acknowledged rates are equal, but only that of the asynchronous master is lowered for what its slave lacks at the end"),
+		"rate/rocketmq-failover/broker.flushDiskType/delivered_rate": exempt.Within(1.1, 1.25,
+			"without a flush, the master accepts more than its disk can write, which takes CPU time from the pulls"),
+		"unbatched/rabbitmq-classic/producer.delivery_mode/throughput":             gathered,
+		"unbatched/rabbitmq-classic/producer.delivery_mode/sustainable_throughput": gathered,
 	}
 
 	for _, load := range []string{"unbatched", "rate"} {
@@ -165,6 +164,8 @@ func (p pair) run(t *testing.T, load, value string) result.Metrics {
 	sc := loadCase(t, load, p.system+"."+p.setting+"="+value)
 	if p.system == "rabbitmq-mirrored" { // it delivers transient messages in waves that last seconds
 		require.NoError(t, sc.Set("duration", "9s"))
+	} else if load == "rate" && sc.System(p.system).Model != "rabbitmq" { // the lag of replicas swings for longer than the case's 300 ms
+		require.NoError(t, sc.SetAll([]string{"duration=1500ms", "warmup=500ms"}))
 	}
 
 	m := runSystem(t, sc, p.system).Metrics

@@ -17,11 +17,11 @@ import (
 // row is a published figure with its simulated rate.
 type row struct {
 	figure
-	id, model     string
-	fresh, fitted bool
-	simulated     int64
-	limit         impact.LimitKind
-	other         *row // of its ordering, if it has one
+	id, model string
+	fresh     bool
+	simulated int64
+	limit     impact.LimitKind
+	other     *row // of its ordering, if it has one
 }
 
 func rowsOf(t *testing.T, sources []source, simulated map[string]outcome) (rows []row) {
@@ -29,7 +29,7 @@ func rowsOf(t *testing.T, sources []source, simulated map[string]outcome) (rows 
 		own, model := make([]row, len(s.Figures)), s.load(t, s.Figures[0]).Systems[0].Model
 		for i, f := range s.Figures {
 			require.Contains(t, simulated, s.id(f))
-			own[i] = row{figure: f, id: s.id(f), model: model, fresh: s.Fresh, fitted: s.Fitted, simulated: simulated[s.id(f)].Value, limit: simulated[s.id(f)].Limit}
+			own[i] = row{figure: f, id: s.id(f), model: model, fresh: s.Fresh, simulated: simulated[s.id(f)].Value, limit: simulated[s.id(f)].Limit}
 			if f.Against != "" {
 				other := slices.IndexFunc(s.Figures, func(o figure) bool { return o.Name == f.Against })
 				require.NotEqual(t, -1, other, f.Against)
@@ -66,7 +66,7 @@ func (r row) ordered() bool {
 	return order(r.Rate, r.other.Rate) == order(r.simulated, r.other.simulated)
 }
 
-func scored(r row) bool         { return r.Weak == "" && r.Latency == "" && !r.fitted }
+func scored(r row) bool         { return r.Weak == "" && r.Latency == "" }
 func fresh(r row) bool          { return r.fresh }
 func earlier(r row) bool        { return !r.fresh }
 func bandwidthBound(r row) bool { return r.Bandwidth }
@@ -155,9 +155,6 @@ func (r row) line() string {
 	}
 	if r.Weak != "" {
 		notes = append(notes, "weak: "+r.Weak)
-	}
-	if r.fitted {
-		notes = append(notes, "fitted")
 	}
 	ordering := ""
 	if o := r.other; o != nil {

@@ -31,7 +31,7 @@ func Simulate(sc *scenarios.Scenario, sys *scenarios.System, seed uint64) (*Simu
 	hardware, config, load := sc.HardwareOf(sys), sc.Config(sys), sc.Workload(sys)
 	w := sim.NewWorld(seed, hardware.NetSpec())
 	if hardware.SharedCPU {
-		config.Host.CPU = sim.NewCPU(hardware.Cores)
+		config.Host.CPU = sim.NewCPU(hardware.Cores, hardware.CPULimit)
 	}
 	cluster, err := Of(sys.Model).Model.Build(w, config)
 	if err != nil {

@@ -2,7 +2,6 @@
 # pairs are model-labelled. A figure is its source's scenario, changed by `set` as by --set. See figure_test.go for the other keys.
 
 - name: sizing
-  fitted: true
   credit: Jack Vanlightly, RabbitMQ cluster sizing case study (2020), gp2 volumes
   url: https://www.rabbitmq.com/blog/2020/06/21/cluster-sizing-case-study-quorum-queues-part-1
   setup: RabbitMQ 3.8, 100 queues, 1 KiB; nodes x vCPUs
