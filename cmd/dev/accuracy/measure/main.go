@@ -30,7 +30,7 @@ var (
 	ratesDir = flag.String("rates", "cmd/dev/accuracy/rates/testdata/real", "the folder of the rates")
 	window   = flag.Duration("window", time.Second, "the length of a measurement of CPU costs")
 	warm     = flag.Float64("warm", 1, "a factor for the time of the warm-up")
-	boots    = flag.Int("boots", 2, "how often each cluster boots for the rates at saturation")
+	boots    = flag.Int("boots", 2, "how often each cluster boots for the rates at saturation and of waiting senders")
 	loads    = flag.String("loads", "", "measure the rates under these loads only, such as one,link")
 	every    = flag.Int("every", 1, "take only every n-th kind of load, for a trial")
 	keep     = flag.Bool("keep", false, "keep the clusters' logs")

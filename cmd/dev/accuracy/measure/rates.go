@@ -90,7 +90,8 @@ func groupSetups(ctx context.Context, names []string) (groups [][]*scenarios.Sys
 	return groups, nil
 }
 
-// measureBoot boots a cluster and measures its setups. Only at saturation do boots differ much, so later ones repeat only that.
+// measureBoot boots a cluster and measures its setups. Boots differ much only where the cores are full, so later ones repeat only
+// saturation and waiting senders.
 func measureBoot(ctx context.Context, setups []*scenarios.System, boot int) error {
 	reference, err := cpuspeed.Measure(runtime.NumCPU(), time.Second)
 	if err != nil {
@@ -103,12 +104,16 @@ func measureBoot(ctx context.Context, setups []*scenarios.System, boot int) erro
 
 	return withCluster(ctx, sc, func(c *cluster) error { return c.replaceFlushes(ctx) }, func(c *cluster) {
 		c.warmUp(setups)
-		for _, l := range rates.Loads {
-			if (boot > 1 && l.Limit != rates.Saturation) || (*loads != "" && !slices.Contains(strings.Split(*loads, ","), l.Name)) {
+		for _, l := range rates.ListLoads(setups[0].Name) {
+			isRepeated := l.Limit == rates.Saturation || l.Limit == rates.Senders
+			if (boot > 1 && !isRepeated) || (*loads != "" && !slices.Contains(strings.Split(*loads, ","), l.Name)) {
 				continue
 			}
 
 			for _, setup := range setups {
+				if !slices.Contains(rates.ListLoads(setup.Name), l) {
+					continue
+				}
 				m := c.measureLoad(setup, l)
 				m.Boot, m.Reference = boot, reference
 				if c.err == nil {
@@ -190,7 +195,9 @@ func (c *cluster) offer(setup *scenarios.System, l rates.Load, flush time.Durati
 		rate = l.Rate
 	}
 
-	c.withLoad(describeLoad(product.NewCluster(sc.Systems[0], simulated, c.Dist, c.Dir)), func() {
+	command := describeLoad(product.NewCluster(sc.Systems[0], simulated, c.Dist, c.Dir))
+	command.Set("transient", fmt.Sprint(l.Transient))
+	c.withLoad(command, func() {
 		c.limit(link, flush)
 		c.ask(producer, agent.New("rate", "rate", rate))
 		f()

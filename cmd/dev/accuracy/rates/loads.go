@@ -39,19 +39,38 @@ type Load struct {
 	Window int
 	// Rate is in messages per second, and Link in Mbit per second; 0: no limit.
 	Rate, Link int
+	// Transient says that RabbitMQ's messages have delivery_mode=1.
+	Transient bool
 }
 
 // Loads are in the order of their runs. Saturation comes last, when the JVMs have compiled the most.
 var Loads = []Load{
 	{Name: "one", Limit: Senders, Size: 1024, Partitions: 12, Producers: 1, Consumers: 6, Window: 1},
 	{Name: "one-large", Limit: Senders, HeldOut: true, Size: 8192, Partitions: 3, Producers: 1, Consumers: 3, Window: 1},
-	{Name: "sixteen", Limit: Senders, HeldOut: true, Size: 512, Partitions: 6, Producers: 4, Consumers: 2, Window: 4},
+	{Name: "sixteen", Limit: Senders, Size: 512, Partitions: 6, Producers: 4, Consumers: 2, Window: 4},
+	{Name: "six", Limit: Senders, HeldOut: true, Size: 1500, Partitions: 4, Producers: 6, Consumers: 2, Window: 1},
+	{Name: "thirty-two", Limit: Senders, HeldOut: true, Size: 700, Partitions: 8, Producers: 2, Consumers: 4, Window: 16},
 	{Name: "steady", Limit: Steady, Size: 1024, Partitions: 12, Producers: 6, Consumers: 6, Rate: 600},
 	{Name: "link", Limit: Link, Size: 1024, Partitions: 12, Producers: 6, Consumers: 6, Link: 100},
 	{Name: "link-large", Limit: Link, HeldOut: true, Size: 3072, Partitions: 6, Producers: 3, Consumers: 3, Link: 160},
 	{Name: "max", Limit: Saturation, Size: 1024, Partitions: 12, Producers: 6, Consumers: 6},
-	{Name: "max-small", Limit: Saturation, HeldOut: true, Size: 200, Partitions: 6, Producers: 3, Consumers: 3},
-	{Name: "max-large", Limit: Saturation, HeldOut: true, Size: 3072, Partitions: 12, Producers: 12, Consumers: 4},
+	{Name: "max-small", Limit: Saturation, Size: 200, Partitions: 6, Producers: 3, Consumers: 3},
+	{Name: "max-large", Limit: Saturation, Size: 3072, Partitions: 12, Producers: 12, Consumers: 4},
+	{Name: "max-medium", Limit: Saturation, HeldOut: true, Size: 400, Partitions: 9, Producers: 4, Consumers: 3},
+}
+
+// DeliveryModes are two loads for RabbitMQ's classic and mirrored queues. They show whether persistence raises a real rate.
+var DeliveryModes = [2]Load{
+	{Name: "transient", Limit: Saturation, Size: 1024, Partitions: 12, Producers: 6, Consumers: 6, Transient: true},
+	{Name: "persistent", Limit: Saturation, Size: 1024, Partitions: 12, Producers: 6, Consumers: 6},
+}
+
+// ListLoads returns those under which a setup is measured.
+func ListLoads(setup string) []Load {
+	if setup == "rabbitmq-classic" || setup == "rabbitmq-mirrored" {
+		return slices.Concat(Loads, DeliveryModes[:])
+	}
+	return Loads
 }
 
 // Times returns how long the load settles, and for how long it is then measured.
@@ -105,6 +124,9 @@ func (l Load) Build(setup *scenarios.System, speed float64) (*scenarios.Scenario
 	}
 	if l.Rate > 0 {
 		producers["rate"] = l.Rate
+	}
+	if l.Transient {
+		producers["delivery_mode"] = 1
 	}
 
 	settle, window := l.Times()

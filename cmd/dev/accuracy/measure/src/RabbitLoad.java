@@ -54,7 +54,8 @@ class RabbitLoad extends Load {
         channel.addConfirmListener(settle(unconfirmed, true), settle(unconfirmed, false));
 
         var queues = nameQueues();
-        var properties = shape.get("queue").equals("transient") ? MessageProperties.MINIMAL_BASIC : MessageProperties.MINIMAL_PERSISTENT_BASIC;
+        boolean isTransient = shape.is("transient") || shape.get("queue").equals("transient");
+        var properties = isTransient ? MessageProperties.MINIMAL_BASIC : MessageProperties.MINIMAL_PERSISTENT_BASIC;
         return (messages, outcome) -> {
             for (int i = 0; i < messages; i++) {
                 long tag = channel.getNextPublishSeqNo();
