@@ -40,7 +40,7 @@ import "embed"
 //go:embed internal/explain/timeline/*[^t].go internal/explain/timeline/faulttext.go
 //go:embed internal/explain/usage/*[^t].go
 //go:embed internal/explain/wait/*[^t].go
-//go:embed models/*[^t].go models/inspect.go models/text.go
+//go:embed models/*[^t].go models/inflight.go models/inspect.go models/text.go
 //go:embed models/blocker/*[^t].go models/blocker/dialect.go models/blocker/roles_wait.go
 //go:embed models/internal/consensus/*[^t].go
 //go:embed models/internal/rpc/*[^t].go

@@ -16,6 +16,8 @@ type Holding struct {
 	// End is the log end offset. If Queue is set, consumed messages are deleted, and End is the depth of the queue.
 	End   int64
 	Queue bool
+	// Undispatched counts the messages that are in the log, and that End does not include yet.
+	Undispatched int64
 	// Entries is the index of the last flushed entry in the Raft log of a queue; 0 without such a log.
 	Entries int64
 	// Confirmed is the high watermark; -1 if unknown.

@@ -24,8 +24,8 @@ func (l language) bottleneckText(r *result.Result) string {
 			}
 		}
 	}
-	if r.Metrics["offered_rate"].IsNever() { // such producers pause only while they wait
-		return l.say(labelAwaitingAcks)
+	if r.Metrics["offered_rate"].IsNever() { // such producers pause only when no more may be in flight
+		return l.say(labelInFlight)
 	}
 	return l.limitText(nil)
 }

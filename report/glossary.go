@@ -51,7 +51,7 @@ func glossary() []meaning {
 		{words{labelOffered, labelAchieved}, "Messages per second that were due, and that were acknowledged. See offered_rate and throughput."},
 		{words{labelBeforeFault, labelDuringFault, labelAfterFault},
 			"Messages per second that were acknowledged before the first fault or operation, while one held, and in the rest of the load."},
-		{words{labelLimit, labelUnsaturated, labelAwaitingAcks},
+		{words{labelLimit, labelUnsaturated, labelInFlight},
 			"The link, disk, CPU or thread that was at least 80 percent busy. If there is none, the offered rate or the wait for responses set the pace."},
 		{words{labelFailed, "failed sends"}, "Messages that were due but never acknowledged: rejected, never sent, or with an unknown outcome. See failed_sends."},
 		{words{labelAttempts}, "Sends of a real client that a served cluster saw and did not acknowledge. A retry may have succeeded."},

@@ -47,7 +47,7 @@ func TestBottleneckAgreesWithWhy(t *testing.T) {
 	}
 	en := languageOf("en")
 	require.Equal(t, "nothing saturated", en.bottleneckText(waited("common.busy-links", "")))
-	require.Equal(t, "waiting for responses", en.bottleneckText(&result.Result{Metrics: result.Metrics{"offered_rate": result.Never}}))
+	require.Equal(t, "messages in flight", en.bottleneckText(&result.Result{Metrics: result.Metrics{"offered_rate": result.Never}}))
 	require.Equal(t, "saturated only at times", en.bottleneckText(waited("common.interface-saturated", "")))
 	require.Equal(t, "saturated only at times", en.bottleneckText(waited("kafka.all-followers", "common.disk-saturated")))
 }

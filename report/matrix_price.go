@@ -164,7 +164,7 @@ func (t *table) describePrices(m *Matrix) (sentences []string) {
 	}
 	if len(slices.Compact(servers)) == 1 && servers[0].Cores > 0 {
 		s, bandwidth := servers[0], result.Ratio(servers[0].DiskBandwidth, 1e6).Fixed(0)
-		sentences = append(sentences, t.say("Servers have %d cores, and disks of %s MB/s that flush in %s", s.Cores, bandwidth, span(s.Fsync)))
+		sentences = append(sentences, t.say("Servers have %s cores, and disks of %s MB/s that flush in %s", s.Cores.String(), bandwidth, span(s.Fsync)))
 	}
 
 	if m.shows(result.ShowRate) {

@@ -13,14 +13,14 @@ import (
 // This file has what reports add for a benchmark: a run at the maximum rate, an overloaded one, or one of --vary.
 
 const (
-	labelOffered      i18n.Msg = "offered"
-	labelAchieved     i18n.Msg = "achieved"
-	labelLimit        i18n.Msg = "bottleneck"
-	labelUnsaturated  i18n.Msg = "nothing saturated"
-	labelAwaitingAcks i18n.Msg = "waiting for responses"
-	labelBeforeFault  i18n.Msg = "before\nfault"
-	labelDuringFault  i18n.Msg = "during\nfault"
-	labelAfterFault   i18n.Msg = "after\nfault"
+	labelOffered     i18n.Msg = "offered"
+	labelAchieved    i18n.Msg = "achieved"
+	labelLimit       i18n.Msg = "bottleneck"
+	labelUnsaturated i18n.Msg = "nothing saturated"
+	labelInFlight    i18n.Msg = "messages in flight"
+	labelBeforeFault i18n.Msg = "before\nfault"
+	labelDuringFault i18n.Msg = "during\nfault"
+	labelAfterFault  i18n.Msg = "after\nfault"
 )
 
 // isBenchmark reports whether a run was about throughput, by design or because the load was too much.
@@ -87,9 +87,15 @@ func (y *system) consumersFallBehind() bool {
 
 func pageCacheOnly(r *result.Result) bool { return r.Limit != nil && r.Limit.PageCacheOnly }
 
-// cpuBound reports whether the limit is a CPU, or a thread that is not waiting for its disk.
-func cpuBound(r *result.Result) bool {
-	return r.Limit != nil && impact.ClassifyLimit(r.Limit.Resource, r.Resources) == impact.LimitCPU
+// classifyLimit returns what limits the throughput of a run; "" if that is only the offered rate.
+func classifyLimit(r *result.Result) impact.LimitKind {
+	switch {
+	case r.Limit != nil:
+		return impact.ClassifyLimit(r.Limit.Resource, r.Resources, r.Load.WaitingSenders)
+	case r.Metrics["offered_rate"].IsNever():
+		return impact.LimitWaiting
+	}
+	return ""
 }
 
 // throughputMeasures are the columns of the table of a benchmark.
@@ -184,7 +190,8 @@ func (l language) limitText(limit *result.Limit) string {
 
 // throughputNotes stand below the table of a benchmark.
 func (t *table) throughputNotes() (notes []string) {
-	var cached, lagging, assumed []string
+	var cached, lagging []string
+	estimated := map[impact.LimitKind][]string{}
 	for _, y := range t.s.systems {
 		r := y.medianRun()
 		switch {
@@ -194,8 +201,9 @@ func (t *table) throughputNotes() (notes []string) {
 			lagging = append(lagging, unbroken(y.name+" "+rateText(r.Metrics["sustainable_throughput"])))
 		case pageCacheOnly(r):
 			cached = append(cached, unbroken(y.name+" "+rateText(r.Metrics["sustainable_throughput"])))
-		case cpuBound(r):
-			assumed = append(assumed, unbroken(y.name))
+		default:
+			kind := classifyLimit(r)
+			estimated[kind] = append(estimated[kind], unbroken(y.name))
 		}
 		if text := t.catchUp(r); text != "" {
 			notes = append(notes, t.say(colon, unbroken(y.name), text))
@@ -207,14 +215,17 @@ func (t *table) throughputNotes() (notes []string) {
 	if len(cached) > 0 {
 		notes = slices.Insert(notes, 0, t.say("Once the page cache is full, the disks limit the rate: %s", t.join(semicolon, cached...)))
 	}
-	if len(assumed) > 0 {
-		notes = append(notes, t.say("The throughput of %s rests on estimated CPU costs: %s.", t.list(assumed), t.wordRateError()))
+	if names := estimated[impact.LimitCPU]; len(names) > 0 {
+		notes = append(notes, t.say("The throughput of %s rests on estimated CPU costs: %s.", t.list(names), t.wordRange(impact.LimitCPU)))
+	}
+	if names := estimated[impact.LimitWaiting]; len(names) > 0 {
+		notes = append(notes, t.say("The throughput of %s rests on the estimated time of a send: %s.", t.list(names), t.wordRange(impact.LimitWaiting)))
 	}
 	return append(notes, t.say("The p99 is a lower bound."))
 }
 
-func (l language) wordRateError() string {
-	low, high := result.RateError()
+func (l language) wordRange(kind impact.LimitKind) string {
+	low, high := kind.Range()
 	return l.say("real rates are mostly %d to %d %% of these", low, high)
 }
 

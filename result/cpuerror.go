@@ -2,4 +2,4 @@ package result
 
 // RateError returns the measured error of a simulated rate that CPU time limits: for four of five such figures in docs/fidelity.md,
 // the real rate lies between these percentages of it. A test of cmd/dev/accuracy/rates ties them to those figures.
-func RateError() (lowPercent, highPercent int) { return 35, 145 }
+func RateError() (lowPercent, highPercent int) { return 40, 155 }

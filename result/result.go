@@ -92,7 +92,7 @@ type Case struct {
 
 // Server is the hardware of a server's host, as far as a report states it.
 type Server struct {
-	Cores int `json:"cores"`
+	Cores Number `json:"cores"`
 	// DiskBandwidth is in bytes per second, and Fsync in seconds.
 	DiskBandwidth int64  `json:"disk_bandwidth"`
 	Fsync         Number `json:"fsync"`
@@ -289,6 +289,8 @@ type Load struct {
 	Rate Text `json:"rate,omitzero"`
 	// Varies says that the rate changes during the load.
 	Varies bool `json:"varies,omitempty"`
+	// WaitingSenders says that so few messages can be in flight that each send pays for its own round trip.
+	WaitingSenders bool `json:"waiting_senders,omitempty"`
 	// Backlog is how many messages all streams hold when the load begins.
 	Backlog int64 `json:"backlog,omitempty"`
 }

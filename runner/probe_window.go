@@ -45,12 +45,13 @@ type window struct {
 	short   bool // the budget ended it too early
 }
 
-// holdings visits the running replicas with the number of their partition.
+// holdings visits the running replicas with the number of their partition. Their End counts all that they have stored.
 func (x *execution) holdings(visit func(part uint32, replica models.Holding)) {
 	h := x.driver.History()
 	if c, ok := x.cluster.(models.Pictured); ok {
 		c.Holdings(func(replica models.Holding) {
 			if part := h.Part(replica.Stream, replica.Partition); part < uint32(len(h.Parts())) {
+				replica.End += replica.Undispatched
 				visit(part, replica)
 			}
 		})
@@ -174,15 +175,18 @@ func (w window) slope(count func(probeSample) int) float64 {
 
 // trend is the slope of a backlog that swings faster than a quarter of the window, if at all.
 func (w window) trend(backlog func(probeSample) int) float64 {
-	return w.trendBetween(backlog, len(w.samples)/4)
+	return w.trendBetween(backlog, len(w.samples)/4, len(w.samples)/4)
 }
 
 // replicaTrend is the slope of the replicas' lag. Where they copy in rounds, that lag is a sawtooth, and a part of a tooth
 // looks like growth. So it compares ends of the window that each hold a whole round, or else its halves.
 func (w window) replicaTrend() float64 {
-	end := w.first().meters.At + min(w.round(), w.length()/2)
-	n := slices.IndexFunc(w.samples, func(s probeSample) bool { return s.meters.At >= end })
-	return w.trendBetween(unreplicated, max(n, len(w.samples)/4))
+	round, quarter := min(w.round(), w.length()/2), len(w.samples)/4
+	countBefore := func(t sim.Time) int { // the samples are not evenly spaced
+		return slices.IndexFunc(w.samples, func(s probeSample) bool { return s.meters.At >= t })
+	}
+	first, last := countBefore(w.first().meters.At+round), len(w.samples)-countBefore(w.last().meters.At-round)
+	return w.trendBetween(unreplicated, max(first, quarter), max(last, quarter))
 }
 
 // round bounds the time in which replicas copy once: twice the longest pause of one that lacked messages, to allow for the transfer and
@@ -201,15 +205,15 @@ func (w window) round() sim.Time {
 	return min(2*pause, lagSwing)
 }
 
-// trendBetween is the slope of a backlog. It is 0 for one that only swings: in the last n samples, it is back at its mean
+// trendBetween is the slope of a backlog. It is 0 for one that only swings: in some last samples, it is back at its mean
 // of the first n.
-func (w window) trendBetween(backlog func(probeSample) int, n int) float64 {
-	n = max(1, n)
+func (w window) trendBetween(backlog func(probeSample) int, n, last int) float64 {
+	n, last = max(1, n), max(1, last)
 	early, slope := 0, w.slope(backlog)
 	for _, s := range w.samples[:n] {
 		early += backlog(s)
 	}
-	if slices.ContainsFunc(w.samples[len(w.samples)-n:], func(s probeSample) bool { return float64(backlog(s)*n-early)*slope <= 0 }) {
+	if slices.ContainsFunc(w.samples[len(w.samples)-last:], func(s probeSample) bool { return float64(backlog(s)*n-early)*slope <= 0 }) {
 		return 0
 	}
 	return slope

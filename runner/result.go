@@ -103,7 +103,7 @@ func (x *execution) events(r *result.Result) {
 }
 
 func loadOf(streams []models.Stream) result.Load {
-	load := result.Load{Streams: len(streams)}
+	load := result.Load{Streams: len(streams), WaitingSenders: models.HasWaitingSenders(streams)}
 	for i, s := range streams {
 		if i == 0 {
 			load.MessageSize = int64(s.MessageSize)
@@ -131,7 +131,7 @@ func describeCase(sc *scenarios.Scenario, jobs []job) *result.Case {
 	for _, j := range jobs {
 		if j.sc.Name == sc.Name {
 			h := j.sc.HardwareOf(j.sys)
-			servers = append(servers, result.Server{Cores: h.Cores, DiskBandwidth: h.Bandwidth, Fsync: result.Seconds(int64(h.Fsync))})
+			servers = append(servers, result.Server{Cores: result.Ratio(h.MilliCores(), 1000), DiskBandwidth: h.Bandwidth, Fsync: result.Seconds(int64(h.Fsync))})
 			c.Load = c.Load.Merge(measureLoad(j.sc, j.sys))
 		}
 	}

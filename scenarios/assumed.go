@@ -78,17 +78,26 @@ func (s *Scenario) StandsFor(sys *System) []int {
 	return counts
 }
 
-// AssumesClients reports whether the load is a guess, and no later source has stated a number of clients.
-func (s *Scenario) AssumesClients() bool {
-	return s.Assumed.Load && !s.root.hasAfter(keyPos(s.root, "assumed").Src, []string{"producersPerTopic", "consumersPerTopic", "count"})
+// AssumesClients reports whether the load is a guess, and no later source has stated the number of its producers, or of its consumers.
+func (s *Scenario) AssumesClients() (producers, consumers bool) {
+	src := keyPos(s.root, "assumed").Src
+	assumes := func(clients string) bool {
+		return s.Assumed.Load && !s.root.any(func(p pair) bool {
+			return (p.key == clients+"PerTopic" && p.at.Src > src) || (p.key == clients && p.value.hasAfter(src, []string{"count"}))
+		})
+	}
+	return assumes("producers"), assumes("consumers")
 }
 
 // hasAfter reports whether a source after src has written one of the keys anywhere below n.
 func (n *node) hasAfter(src int, keys []string) bool {
-	return slices.ContainsFunc(n.items, func(item *node) bool { return item.hasAfter(src, keys) }) ||
-		slices.ContainsFunc(n.pairs, func(p pair) bool {
-			return (p.at.Src > src && slices.Contains(keys, p.key)) || p.value.hasAfter(src, keys)
-		})
+	return n.any(func(p pair) bool { return p.at.Src > src && slices.Contains(keys, p.key) })
+}
+
+// any reports whether a condition holds for a key anywhere below n.
+func (n *node) any(holds func(pair) bool) bool {
+	return slices.ContainsFunc(n.items, func(item *node) bool { return item.any(holds) }) ||
+		slices.ContainsFunc(n.pairs, func(p pair) bool { return holds(p) || p.value.any(holds) })
 }
 
 // AssumesHardware reports whether a value of a system's hardware, such as disk.bandwidth, is a guess: it is not written,

@@ -47,3 +47,15 @@ func TestWrittenHardwareIsNotAssumed(t *testing.T) {
 	assert.Equal(t, digest, s.Digest("kafka"))
 	assert.ErrorContains(t, s.Set("assumed", "[lod]"), "is not one of hardware, load, partitions")
 }
+
+func TestProducersAndConsumersAreAssumedApart(t *testing.T) {
+	for set, want := range map[string][2]bool{
+		"duration=2s": {true, true}, "workload.consumersPerTopic=24": {true, false}, "workload.producersPerTopic=24": {false, true},
+	} {
+		s, problems := Load("s.yaml", []byte("{name: s, duration: 1s, assumed: [load], workload: {producerRate: 1}, systems: {rabbitmq: {}}}"))
+		require.Empty(t, problems)
+		require.NoError(t, s.SetAll([]string{set}))
+		producers, consumers := s.AssumesClients()
+		assert.Equal(t, want, [2]bool{producers, consumers}, set)
+	}
+}

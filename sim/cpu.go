@@ -50,6 +50,9 @@ func (h *Host) WouldTake(cost Time) Time {
 	return cost
 }
 
+// CoreTime is how long work takes now on a core of its own.
+func (h *Host) CoreTime(cost Time) Time { return h.atSpeed(h.WouldTake(cost)) }
+
 // SlowItems counts the work that took another time than it would on an undisturbed machine.
 func (h *Host) SlowItems() int64 { return h.slowItems }
 

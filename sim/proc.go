@@ -55,6 +55,9 @@ type Proc struct {
 	Host    *Host
 	W       *World
 	Service *Service
+	// ParkCost is the CPU time that a Thread spends on waking and parking again, after its work. A program sets it if its other
+	// costs were measured at saturation, where threads hardly park; so it is not charged beside a backlog. An exact world has no such cost.
+	ParkCost Time
 
 	node     NodeID
 	dead     bool

@@ -67,8 +67,12 @@ func (c *CPU) book(now Time, thread *share, cost Time, wakes bool) (end Time) {
 	if !c.isCrowded(len(c.runnable)) {
 		return 0
 	}
-	burst := max(0, quotaPeriod-quotaPeriod*c.capacity/1000) // under a limit below one core, a thread runs until the period's quota is used
-	return max(0, max(end, c.predict(*thread))-burst)
+	end = max(end, c.predict(*thread))
+	if c.capacity < 1000 { // one core works at full speed until the quota of the period is used
+		burst := quotaPeriod - quotaPeriod*c.capacity/1000
+		end = max(end-burst, now+(end-now)*c.capacity/1000)
+	}
+	return end
 }
 
 // abandon drops the work of a thread whose process has ended.
@@ -93,6 +97,9 @@ func (c *CPU) remove(thread share) {
 
 func (c *CPU) isCrowded(threads int) bool { return Time(threads)*1000 > c.capacity }
 
+// hasBacklog reports whether a thread has work for a whole time slice. Others then get their work in batches.
+func (c *CPU) hasBacklog() bool { return len(c.runnable) > 0 && Time(c.runnable[0]-c.progress) >= timeSlice }
+
 // stretch returns how long it takes until each of some threads has had a CPU time.
 func (c *CPU) stretch(each share, threads int) Time {
 	if !c.isCrowded(threads) {
@@ -106,7 +113,8 @@ func (c *CPU) advance(now Time) {
 	for n := len(c.runnable); n > 0; n-- {
 		next := c.runnable[n-1]
 		if end := c.at + c.stretch(next-c.progress, n); end <= now {
-			c.at, c.progress, c.runnable = end, next, c.runnable[:n-1]
+			c.at, c.progress = end, next
+			c.runnable = c.runnable[:n-1]
 			continue
 		}
 

@@ -29,7 +29,11 @@ func (t *Thread) Do(from, cost Time) Time {
 	p := t.pool.proc
 	now := p.Now()
 	cost = p.Host.cpuTime(cost)
-	shared := p.Host.CPU.book(now, &t.share, cost, t.free < now && from >= now)
+	wakes := t.free < now && from >= now
+	shared := p.Host.CPU.book(now, &t.share, cost, wakes)
+	if wakes && p.ParkCost > 0 && p.W.varies && !p.Host.CPU.hasBacklog() {
+		p.Host.CPU.book(now, &t.share, p.Host.atSpeed(p.ParkCost), false)
+	}
 	start := max(t.free, now)
 	ahead := from > now
 	if t.free < from {
@@ -46,7 +50,7 @@ func (t *Thread) Do(from, cost Time) Time {
 // Interleave is Do for an event loop, which takes this work in its next round, ahead of the backlog of other connections.
 // That backlog ends the later. A round is assumed to last for a time slice.
 func (t *Thread) Interleave(from, cost Time) Time {
-	return min(t.Do(from, cost), from+timeSlice+t.pool.proc.Host.atSpeed(t.pool.proc.Host.WouldTake(cost)))
+	return min(t.Do(from, cost), from+timeSlice+t.pool.proc.Host.CoreTime(cost))
 }
 
 // Hold keeps the thread from other work for a time in which it needs no core of its own.

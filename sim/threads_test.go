@@ -28,6 +28,31 @@ func TestThreadDoesNotIdleForLaterWork(t *testing.T) {
 	require.Equal(t, 2*Millisecond, thread.Do(0, Millisecond))
 }
 
+func TestOnlyAThreadThatWakesForLittleWorkPaysForParking(t *testing.T) {
+	for name, c := range map[string]struct {
+		varies           bool
+		others, own, pay Time
+	}{
+		"idle": {varies: true, pay: 30 * Microsecond}, "exact": {},
+		"awake": {varies: true, own: Millisecond}, "beside a backlog": {varies: true, others: Second},
+	} {
+		p := startOn(HostSpec{Cores: 1}).p
+		p.W.K.Run(Second)
+		thread := p.Thread("io")
+		p.Background(c.others)
+		if c.own > 0 {
+			thread.Do(Second, c.own)
+		}
+		p.ParkCost = 30 * Microsecond
+		if c.varies {
+			p.W.Vary()
+		}
+
+		thread.Do(Second, 10*Microsecond)
+		require.Equal(t, c.others+c.own+10*Microsecond+c.pay, p.Host.CPU.Busy(), name)
+	}
+}
+
 func TestInterleavedWorkPassesABacklogAndDelaysIt(t *testing.T) {
 	thread := startOn(HostSpec{Cores: 4}).p.Thread("selector")
 	thread.Do(0, Second)

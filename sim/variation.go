@@ -5,11 +5,14 @@ package sim
 // tests of single rules use one, and so do served clusters, whose recordings must replay.
 
 // Vary begins the part of a run that is measured. It draws the phases of periodic timers, and from then on the servers' timers
-// are slightly late, connections differ from each other, and a message that finds its server idle takes longer.
+// are slightly late, connections differ from each other, and a message that finds its server idle takes longer and costs more.
 func (w *World) Vary() {
 	w.varies = true
 	w.DrawPhases()
 }
+
+// Varies reports whether Vary was called.
+func (w *World) Varies() bool { return w.varies }
 
 const (
 	// timerSlack is the most by which a timer is late.

@@ -9,7 +9,7 @@ type carrier struct {
 }
 
 // UseCarriers makes the lanes of the process, and its work outside them, take turns on one thread for each core, as Erlang's
-// processes do. The kernel sees only those threads.
+// processes do.
 func (p *Proc) UseCarriers() { p.carriers = make([]carrier, p.Host.CPU.Cores()) }
 
 // work books CPU time that begins no sooner than at a time, and returns its end. Work outside a lane has a thread of its own.

@@ -41,6 +41,9 @@ func (c *Cluster) Holdings(visit func(models.Holding)) {
 					}
 					if own := s.program().Messages().Queue(c.cfg.Streams[stream].Name, q); own != nil {
 						h.End = own.Max()
+						if s.isMaster() {
+							h.Undispatched = max(0, own.Next()-own.Max())
+						}
 					}
 					visit(h)
 				}

@@ -22,6 +22,7 @@ var neverDrawn = map[string]string{
 	"teaches":                "it is text for readers",
 	"seeAlso":                "it is text for readers",
 	"assumed":                "it is text for readers",
+	"stream.standsFor":       "only capacity reads it",
 	"maxOtherSeeds":          "a sweep chooses its own seeds",
 	"cases":                  "each case is an ordinary scenario",
 	"only":                   "a drawn scenario has one system",

@@ -178,7 +178,7 @@ func (c *cluster) notes() []i18n.Text {
 	if c.sc.Assumed.Load {
 		notes = append(notes, i18n.T("The load is assumed, so there is no headroom or catch-up. Write your own, and remove `load` from `assumed`."))
 	}
-	if c.sc.AssumesClients() {
+	if producers, _ := c.sc.AssumesClients(); producers {
 		notes = append(notes, i18n.T("As in `mqsim compare`, all partitions or queues get equal shares, and clients are added until a server is saturated "+
 			"or more do not help."))
 	}

@@ -55,7 +55,7 @@ func (c *cluster) likelyRange(t *trial) []float64 {
 	if t.offered >= ceiling*nearlyFull/100 { // CPUs and threads would allow more, but their error counts too
 		kind, estimated = impact.LimitCPU, estimated/min(1, fullest(t.Resources, result.CPU, result.Thread))
 	} else if busiest.Load() >= result.Int(nearlyFull) {
-		kind = impact.ClassifyLimit(busiest, t.Resources)
+		kind = impact.ClassifyLimit(busiest, t.Resources, models.HasWaitingSenders(c.sys.Streams))
 	}
 
 	exactPercent, _ := impact.LimitBandwidth.Range()

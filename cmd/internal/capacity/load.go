@@ -34,9 +34,8 @@ func (c *cluster) assumeLoad(sc *scenarios.Scenario, written *scenarios.System) 
 	for i, weight := range weights {
 		weigh(&sys.Streams[i], weight)
 	}
-	if sc.AssumesClients() {
-		spreadClients(&sys, max(firstClients, c.clients))
-	}
+	producers, consumers := sc.AssumesClients()
+	spreadClients(&sys, max(firstClients, c.clients), producers, consumers)
 	return &sys
 }
 
@@ -80,19 +79,31 @@ func weigh(s *models.Stream, weight int) {
 }
 
 // spreadClients divides some producers, and as many consumers for each group, among the streams by their shares of the load.
-func spreadClients(sys *scenarios.System, total int) {
+// It leaves the kind of clients alone whose number is not assumed.
+func spreadClients(sys *scenarios.System, total int, assumesProducers, assumesConsumers bool) {
 	load := sys.PeakLoad()
 	for _, s := range sys.Streams {
-		producers := 0
+		share := 0
 		for k := range s.Producers {
 			g := &s.Producers[k]
-			g.Count = max(g.Count, int(math.Ceil(float64(total)*load.Share(g))))
-			producers += g.Count
+			count := max(g.Count, int(math.Ceil(float64(total)*load.Share(g))))
+			share += count
+			if assumesProducers {
+				g.Count = count
+			}
 		}
 		for k := range s.Consumers {
-			s.Consumers[k].Count = max(s.Consumers[k].Count, producers)
+			if assumesConsumers {
+				s.Consumers[k].Count = max(s.Consumers[k].Count, share)
+			}
 		}
 	}
+}
+
+// assumesClients reports whether the number of producers or of consumers is a guess.
+func (c *cluster) assumesClients() bool {
+	producers, consumers := c.sc.AssumesClients()
+	return producers || consumers
 }
 
 // saturate returns the search of the healthy cluster, and its run at the highest rate. It doubles assumed clients until they are not the limit.
@@ -100,7 +111,7 @@ func (c *cluster) saturate(ctx context.Context) (*search, *trial, error) {
 	best := &search{cluster: c, failure: noFailure}
 	saturated, err := best.survey(ctx, 0)
 
-	for clients := 2 * firstClients; err == nil && c.sc.AssumesClients() && clients <= mostClients && !saturated.fillsServer(); clients *= 2 {
+	for clients := 2 * firstClients; err == nil && c.assumesClients() && clients <= mostClients && !saturated.fillsServer(); clients *= 2 {
 		crowded := *c
 		crowded.clients = clients
 		more := &search{cluster: crowded.of(c.sc, c.written()), failure: noFailure}

@@ -25,6 +25,9 @@ type Setup struct {
 	Partitions    int           `json:"partitions"`
 	Producers     int           `json:"producers"`
 	Consumers     int           `json:"consumers"`
+	// StatedProducers and StatedConsumers say that the user has given that number, although the load is assumed.
+	StatedProducers bool `json:"stated_producers,omitempty"`
+	StatedConsumers bool `json:"stated_consumers,omitempty"`
 	// CompressionRatio is the ratio that was applied; Uncompressed says that compression is set and was not counted.
 	CompressionRatio float64 `json:"compression_ratio,omitempty"`
 	Uncompressed     bool    `json:"uncompressed,omitempty"`
@@ -62,6 +65,8 @@ func (c *cluster) setup(healthy *runner.Measurement) *Setup {
 	}
 	if c.sc.Assumed.Load {
 		s.Assumed = append(s.Assumed, assumedLoad)
+		producers, consumers := c.sc.AssumesClients()
+		s.StatedProducers, s.StatedConsumers = !producers, !consumers
 	}
 	return s
 }
@@ -96,10 +101,16 @@ func (s *Setup) items(model string) []i18n.Text {
 	if s.TLS != "none" {
 		hardware = append(hardware, i18n.Raw("network.tls="+s.TLS))
 	}
+	clients := func(isStated bool, text i18n.Text) i18n.Text {
+		if isStated {
+			return text
+		}
+		return s.marked(assumedLoad, text)
+	}
 	load := []i18n.Text{
 		s.marked(assumedPartitions, partitions(model, s.Partitions)),
-		s.marked(assumedLoad, i18n.Pluralf(s.Producers, "%d producer", "%d producers", s.Producers)),
-		s.marked(assumedLoad, i18n.Pluralf(s.Consumers, "%d consumer", "%d consumers", s.Consumers)),
+		clients(s.StatedProducers, i18n.Pluralf(s.Producers, "%d producer", "%d producers", s.Producers)),
+		clients(s.StatedConsumers, i18n.Pluralf(s.Consumers, "%d consumer", "%d consumers", s.Consumers)),
 	}
 	if s.assumes(assumedLoad) {
 		load = append(load, s.marked(assumedLoad, i18n.T("the message size")))

@@ -3,6 +3,7 @@ package impact
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/mqsim/mqsim/result"
 )
@@ -62,7 +63,8 @@ func MeasureUnseen(r *result.Result, metric string) (unseen result.Number) {
 
 	for _, in := range r.Incidents {
 		outlastsLoad := in.Quiet > 0 && in.To+in.Quiet >= r.Window[1]
-		if in.Open || outlastsLoad {
+		counts := in.Side == result.WriteSide || !strings.HasPrefix(metric, "write") // reads also pause while writes are down
+		if (in.Open && counts) || outlastsLoad {
 			return result.Never
 		}
 		unseen = max(unseen, in.Quiet)

@@ -138,6 +138,9 @@ func (p *Producer) Send(m models.Message) bool {
 		return p.reject(m.ID, Blocked)
 	}
 	q := p.queues[partition]
+	if p.senderWins(q) {
+		p.close(q.end())
+	}
 	grown := p.append(q, key, m.ID, size)
 	if grown == 0 {
 		return p.block(m.ID)
@@ -151,6 +154,16 @@ func (p *Producer) Send(m models.Message) bool {
 		p.sink.Answered(m.ID, models.Answer{Outcome: models.Acked, Partition: partition, Offset: -1})
 	}
 	return true
+}
+
+// senderWins reports whether the Sender takes the open batch of a partition before the application can add a record. Without linger.ms,
+// the first record has woken it, and the two threads race (RecordAccumulator.ready). Records that it has once separated get separate
+// responses, so waiting senders stay apart.
+func (p *Producer) senderWins(q *queue) bool {
+	b := q.end()
+	isReady := p.cfg.Linger == 0 && b != nil && !b.full
+	hasSpareRequest := q.leader != nil && q.leader.inFlight+q.length < p.cfg.net.maxInFlight // for the record that would follow
+	return isReady && hasSpareRequest && p.sender.Free() <= p.proc.Now() && p.proc.LosesRace("sender")
 }
 
 // reject ends a send() by an exception: nothing was begun.

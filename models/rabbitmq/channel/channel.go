@@ -104,6 +104,7 @@ func (ch *channel) end() {
 	if ch.ended {
 		return
 	}
+	ch.sendStashed()
 	ch.ended = true
 	ch.n.calls.drop(ch)
 	ch.d.forget(ch)

@@ -228,6 +228,25 @@ func TestAckAfterManyConsumers(t *testing.T) {
 	for i := range 1<<16 + 10 {
 		tag := "ctag-" + strconv.Itoa(i)
 		ch.passOn(&wire.Settle{To: f.consumer(tag), Seqs: []uint64{0}})
+		f.unstash()
 		require.Equal(t, tag, f.pending[i].cmd.Tag)
 	}
+}
+
+func TestAcksAboveTheSoftLimitAreGatheredAndSentBeforeTheChannelEnds(t *testing.T) {
+	s := newSite(t)
+	conn := &Conn{n: s.server, inside: s}
+	ch := s.server.newChannel(conn, 0)
+	conn.numbered = []*channel{ch}
+	f := ch.fifo("q")
+	f.leader = 1
+	consumer := f.consumer("ctag")
+	for i := range uint64(fifoSoftLimit + 3) {
+		ch.passOn(&wire.Settle{To: consumer, Seqs: []uint64{i}})
+	}
+	require.Len(t, f.pending, fifoSoftLimit)
+
+	ch.end()
+	require.Len(t, f.pending, fifoSoftLimit+1)
+	require.Equal(t, []uint64{fifoSoftLimit, fifoSoftLimit + 1, fifoSoftLimit + 2}, f.pending[fifoSoftLimit].cmd.IDs)
 }

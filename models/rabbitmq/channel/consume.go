@@ -130,6 +130,7 @@ func (ch *channel) cancel(m *wire.Cancel) {
 	s := ch.consumers[i]
 	ch.consumers = slices.Delete(ch.consumers, i, i+1)
 	ch.busy = true
+	ch.sendStashed()
 	ch.n.callQueue(s.queue, wire.Call{What: wire.CallCancel, Tag: s.tag}, ch, func(*wire.Reply) {
 		ch.answer(&wire.CancelOk{Chan: ch.tag(), Tag: m.Tag})
 	})

@@ -32,6 +32,7 @@ type fifoClient struct {
 	open    int
 	since   sim.Time // when a command was last applied, or the first of the open ones was sent
 	slow    bool
+	stashed []*wire.Command // settlements that wait until it is no longer slow
 	timer   bool
 	gen     uint32
 	resent  uint64 // the newest command when everything was sent again
@@ -157,6 +158,9 @@ func (f *fifoClient) pushEnqueue(c *wire.Command, seq uint64) {
 }
 
 func (f *fifoClient) push(c *wire.Command, seq uint64) {
+	if c.Kind != wire.RaEnqueue { // a return must not pass the acknowledgements before it
+		f.unstash()
+	}
 	c.Corr = f.base + uint64(len(f.pending))
 	f.pending = append(f.pending, fifoCommand{cmd: c, seq: seq})
 	f.open++
@@ -304,6 +308,7 @@ func (f *fifoClient) applied(corrs []uint64) {
 	if f.slow && f.open < fifoSoftLimit {
 		f.slow = false
 		ch.blocked--
+		f.unstash()
 		ch.unblocked()
 	}
 	if ch.settled > 0 {
@@ -374,12 +379,39 @@ func (f *fifoClient) settle(m *wire.Settle) {
 		for _, tag := range m.Seqs {
 			f.push(&wire.Command{Kind: kind, From: f.ch.pr.Pid, Tag: strconv.FormatUint(tag, 10), IDs: []uint64{0}}, 0)
 		}
+	} else if tag := f.ch.marks[m.To.Serial()].tag; f.slow && kind == wire.RaSettle {
+		f.stash(tag, m.Seqs)
 	} else {
-		f.push(&wire.Command{Kind: kind, From: f.ch.pr.Pid, Tag: f.ch.marks[m.To.Serial()].tag, IDs: slices.Clone(m.Seqs)}, 0)
+		f.push(&wire.Command{Kind: kind, From: f.ch.pr.Pid, Tag: tag, IDs: slices.Clone(m.Seqs)}, 0)
 	}
 	seqs := m.Seqs[:0]
 	f.ch.n.pool.Settle.Put(m)
 	m.Seqs = seqs
+}
+
+// stash gathers acknowledgements above the soft limit (unsent_commands in rabbit_fifo_client).
+func (f *fifoClient) stash(tag string, ids []uint64) {
+	if len(f.stashed) == 0 || f.stashed[len(f.stashed)-1].Tag != tag {
+		f.stashed = append(f.stashed, &wire.Command{Kind: wire.RaSettle, From: f.ch.pr.Pid, Tag: tag})
+	}
+	last := f.stashed[len(f.stashed)-1]
+	last.IDs = append(last.IDs, ids...)
+}
+
+// unstash sends them.
+func (f *fifoClient) unstash() {
+	stashed := f.stashed
+	f.stashed = nil
+	for _, c := range stashed {
+		f.push(c, 0)
+	}
+}
+
+// sendStashed does so for all queues, before a cancel or the channel's end.
+func (ch *channel) sendStashed() {
+	for _, f := range ch.fifos {
+		f.unstash()
+	}
 }
 
 // quorumDeleted: the queue is gone. What waits for it is acknowledged, its consumers are cancelled.
@@ -394,6 +426,7 @@ func (ch *channel) quorumDeleted(queue string) {
 		}
 		f.base += uint64(len(f.pending))
 		f.pending, f.head, f.open = nil, 0, 0
+		f.stashed = nil
 		if f.slow {
 			f.slow = false
 			ch.blocked--

@@ -13,16 +13,17 @@ import (
 // Replica is what master and mirror of a queue have in common: a process with its store, its place in the ring and the channels
 // that publish to it.
 type Replica struct {
-	pr       erlang.Process
-	n        *Queues
-	is       role
-	rec      *tables.Record
-	ended    bool
-	merged   bool // it was running when the tables of several sides were merged
-	replaced bool // and its record has since been replaced by that of the other side
-	durable  bool
-	place    stats.Place // as counted
-	owing    int         // senders whose confirms are due
+	pr        erlang.Process
+	n         *Queues
+	is        role
+	rec       *tables.Record
+	ended     bool
+	isWriting bool // the next turn ends a write
+	merged    bool // it was running when the tables of several sides were merged
+	replaced  bool // and its record has since been replaced by that of the other side
+	durable   bool
+	place     stats.Place // as counted
+	owing     int         // senders whose confirms are due
 
 	sendList []*sender
 	numbered []*sender            // by number; nil: it is gone
@@ -74,7 +75,12 @@ func (q *Replica) turn(idle bool) {
 	if len(q.gm.out) > 0 {
 		q.gm.flush()
 	}
-	q.st.s.Settle(idle)
+
+	// A write opens, seeks, writes and closes files, whatever the number of its messages (rabbit_classic_queue_store_v2:flush_buffer).
+	// The process spends that time first. An exact world has no such cost.
+	hasWritten := q.isWriting
+	q.isWriting = idle && !hasWritten && q.n.P.W.Varies() && q.st.s.WritesIfIdle() && q.pr.PokeAfter(wire.CostQueueWrite)
+	q.st.s.Settle(hasWritten || (idle && !q.isWriting))
 }
 
 // sendersDown forgets the publishing channels of a node.

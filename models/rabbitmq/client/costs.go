@@ -11,17 +11,15 @@ import (
 const laneReader = 0
 
 // lonePublish returns what a measured round with an idle node takes beyond its CPU time and its way (cmd/dev/accuracy/cpucost).
-func lonePublish(q *Queue, deliveryMode uint8) sim.Time {
+func lonePublish(q *Queue) sim.Time {
 	const microsecond = sim.Microsecond / sim.Speedup
 	switch {
 	case q.Args.IsQuorum():
 		return 1730 * microsecond
 	case q.Args.IsStream():
 		return 1520 * microsecond
-	case deliveryMode != wire.Persistent:
-		return 340 * microsecond
 	}
-	return 860 * microsecond
+	return 340 * microsecond
 }
 
 // publishCost is the CPU time of basicPublish and its confirm.

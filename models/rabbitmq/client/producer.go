@@ -239,7 +239,7 @@ func (p *Producer) Send(m models.Message) bool {
 	}
 	pub.Header = p.to[to]
 	written := p.proc.AppWork(publishCost(p.s.conn, pub.Body))
-	p.s.publish(written+p.s.conn.LoneDelay(lonePublish(&p.queues[0], p.cfg.Mode)), pub)
+	p.s.publish(written+p.s.conn.LoneDelay(lonePublish(&p.queues[0])), pub)
 	if p.cfg.Tx {
 		p.s.send(&wire.TxCommit{Chan: wire.Chan{Channel: publishing}})
 	} else if !p.cfg.Confirms {

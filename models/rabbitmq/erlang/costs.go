@@ -24,6 +24,7 @@ func (vm *VM) LaneName(lane int) string {
 const (
 	costFollowUp = 1 * sim.Microsecond // a confirm or an acknowledgement, of which most is measured with its message
 	costSmall    = 3 * sim.Microsecond // any other message
+	costSignal   = 7 * sim.Microsecond // of two nodes, for a lone small message between them on Erlang 27
 	costMeta     = 300 * sim.Microsecond
 	CostSync     = 10 * sim.Microsecond // a message of a mirror's synchronisation
 	// interpreterPercent scales all times without the JIT compiler, which raised throughput by 35 to 55 %
@@ -212,9 +213,23 @@ func (vm *VM) Cost(c *sim.Conn, m any) (lane int, cost sim.Time) {
 	return pr.Lane, cost
 }
 
+// isOfQuorumQueue reports whether a message is to or from a member of a quorum queue.
+func isOfQuorumQueue(m any) bool {
+	switch m := m.(type) {
+	case *wire.Raft, *wire.RaCommand, *wire.RaEvent:
+		return true
+	case *wire.ToChannel:
+		return m.Ra
+	}
+	return false
+}
+
 // transferCost is the work of both nodes for a message between them. The receiver bears it.
 func transferCost(c *sim.Conn, m any) sim.Time {
-	cost := sim.Time(wire.CostPacket)
+	cost := costSignal
+	if isOfQuorumQueue(m) {
+		cost = wire.CostPacket
+	}
 	if c.Encrypted() {
 		cost += wire.CostTLS + 2*sim.PerKiB(wire.CostTLSKiB, m.(wire.Message).Size())
 	}

@@ -241,17 +241,22 @@ func (vm *VM) runMailbox(serial uint32) {
 	pr.costed, pr.scheduled = 0, false
 	idle := len(pr.box) == 0
 	pr.act.Turn(idle)
-	if !idle && !pr.dead && !pr.held() {
-		pr.schedule()
+	if !idle && !pr.held() { // the hook may have begun a turn, and a second one would handle messages before their time is spent
+		pr.resume()
 	}
 }
 
 // Poke makes a process run its idle hook soon, if nothing else does.
-func (pr *Process) Poke() {
-	if !pr.scheduled && !pr.held() {
-		pr.costed, pr.scheduled = 0, true
-		pr.vm.P.Work(pr.Lane, costFollowUp, TimerMailbox, pr.Pid.Serial())
+func (pr *Process) Poke() { pr.PokeAfter(costFollowUp) }
+
+// PokeAfter is Poke after some work. It reports false, and does nothing, if the process is held or already has a turn ahead.
+func (pr *Process) PokeAfter(work sim.Time) bool {
+	if pr.scheduled || pr.held() {
+		return false
 	}
+	pr.costed, pr.scheduled = 0, true
+	pr.vm.P.Work(pr.Lane, work, TimerMailbox, pr.Pid.Serial())
+	return true
 }
 
 // take handles a message that came over a link. A prepaid one arrived before all that are in the mailbox.

@@ -22,6 +22,7 @@ func (q *Queue) Deliver(c *fifo.Consumer, id uint64, x *fifo.Message) {
 	d.Published = q.published(x)
 	q.checkFlag(x, d.Redelivered || q.redelivers) // the answer to a gap is the same delivery
 	d.Ra, d.Again = true, q.redelivers
+	d.Local = !d.Again && q.ra.HasMember(c.Channel.Node())
 	q.ra.Process().Spend(wire.CostRaDeliver)
 	n.Cast(c.Channel, d)
 }

@@ -1,6 +1,8 @@
 package ra
 
 import (
+	"slices"
+
 	"github.com/mqsim/mqsim/models/internal/consensus"
 	"github.com/mqsim/mqsim/models/rabbitmq/erlang"
 	"github.com/mqsim/mqsim/models/rabbitmq/stats"
@@ -32,9 +34,10 @@ type Server struct {
 	electionAt sim.Time    // end of the election time-out; 0: there is none
 	ticks      bool        // a timer is under way
 
-	batch  []*wire.Command // taken since the last turn
-	kept   []*wire.Call    // until a leader is known
-	events []*wire.RaEvent // of this turn, one for each channel and kind
+	batch   []*wire.Command // taken since the last turn
+	gathers bool            // the batch waits for one more turn
+	kept    []*wire.Call    // until a leader is known
+	events  []*wire.RaEvent // of this turn, one for each channel and kind
 }
 
 // written is {ra_log_event, {written, _}}.
@@ -90,9 +93,13 @@ func (s *Server) call(x *wire.Call) {
 	}
 }
 
-// Turn: commands of one turn are one batch; members are told of a commit that no entries carry.
+// Turn: commands have a low priority, so they are appended only after what the mailbox held when the first of them came
+// (ra_server_proc, flush_commands). A busy leader thus gathers those of two turns. Members are told of a commit that no entries carry.
 func (s *Server) Turn(idle bool) {
-	s.flush()
+	s.gathers = !idle && !s.gathers && len(s.batch) > 0
+	if !s.gathers {
+		s.flush()
+	}
 	if idle && !s.ended {
 		s.replica.Announce()
 		s.run()
@@ -428,6 +435,11 @@ func (s *Server) LeaderNode() (node int, term consensus.Term) {
 
 // Members are the nodes of the group as of the newest change in the log, committed or not.
 func (s *Server) Members() []uint16 { return Nodes(s.replica.Members()) }
+
+// HasMember reports whether one of them is on a node.
+func (s *Server) HasMember(node uint16) bool {
+	return slices.ContainsFunc(s.replica.Members(), func(id consensus.Member) bool { return uint16(Node(id)) == node })
+}
 
 // Unapplied visits the commands that are in the log and not applied yet.
 func (s *Server) Unapplied(visit func(c *wire.Command)) {

@@ -122,6 +122,9 @@ func (q *Queue) SetMirror(is bool) { q.mirror = is }
 // Syncing says that the process is inside an fsync of its journal and would handle nothing.
 func (q *Queue) Syncing() bool { return q.syncing }
 
+// WritesIfIdle reports whether a confirm waits, so that Settle(true) would write the buffers out.
+func (q *Queue) WritesIfIdle() bool { return !q.deleted && !q.syncing && q.index.waiting() }
+
 // Publish adds a message at the end. pending says that its confirm comes through Process.Confirmed;
 // otherwise it is due on receipt (qp, send_or_record_confirm: only what is persistent in a durable queue
 // waits for the disk).

@@ -16,13 +16,14 @@ const (
 	// A classic queue, and the message store for bodies that are not embedded in its index.
 	CostQueue        = 45_600 / sim.Speedup
 	CostQueueDeliver = 26_300 / sim.Speedup
+	CostQueueWrite   = 517_000 / sim.Speedup // for each time that it writes its buffers out
 	CostStore        = 31_800 / sim.Speedup
 	CostStoreKiB     = 344 / sim.Speedup
 
 	// A mirror, and what it adds to the rest of the nodes. They include the later broadcast of the acknowledgement.
 	CostMirror     = 78_300 / sim.Speedup
 	CostMirrorKiB  = 21_100 / sim.Speedup // of a body that is embedded in the queue's index
-	CostMirrorRest = 102_000 / sim.Speedup
+	CostMirrorRest = 194_000 / sim.Speedup
 
 	// A quorum queue's leader, a follower, and the write-ahead log of each member.
 	CostRaCommand = 40_200 / sim.Speedup

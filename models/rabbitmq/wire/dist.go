@@ -122,12 +122,16 @@ type ToChannel struct {
 	Redelivered bool
 	Offset      uint64 // of a stream, plus 1; 0: none
 	Ra          bool   // of a quorum queue: Seq counts the consumer's deliveries
+	Local       bool   // the channel's node has a member, which delivers from its own log once it learns of the commit (rabbit_fifo)
 	Again       bool   // answer to RaWho.Missing: what is not among these has gone back to the queue
 	Published
 }
 
 // Size counts the encoded bytes.
 func (m *ToChannel) Size() int {
+	if m.Local {
+		return emptyRaft
+	}
 	return distHead + castTerm + 30 + len(m.Tag) + resourceTerm + len(m.Queue) + pidTerm + m.termSize()
 }
 

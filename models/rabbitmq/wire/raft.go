@@ -212,12 +212,13 @@ type Raft struct {
 	Members  []uint16
 }
 
-// raftTerm is #append_entries_rpc{} with the leader's server id, or an answer.
-const raftTerm = 60
+// emptyRaft is the size of an #append_entries_rpc{} without entries, or of an answer, as measured on Erlang 27. Its names are atoms,
+// which the connection caches.
+const emptyRaft = 70
 
 // Size counts the encoded bytes: a cast to a registered name, and {Idx, Term, Command} of each entry.
 func (m *Raft) Size() int {
-	n := distHead + castTerm + raftTerm + len(m.Queue)
+	n := emptyRaft
 	for _, r := range m.Snapshot {
 		n += int(r.Len)
 	}

@@ -53,6 +53,7 @@ const (
 	timerOnline   uint16 = 67 // an isolated master looks again
 	timerMembers  uint16 = 68 // a slave asks who lives of its group
 	timerRoutes   uint16 = 69 // and for the routes that it knows
+	timerPush     uint16 = 79 // the dispatchers of a DLedger leader poll
 	timerDial     uint16 = 65 // a connection to another member takes too long
 
 	timerReplica       uint16 = 70 // of replicas: the next step of the start
@@ -112,6 +113,7 @@ type Broker struct {
 
 	transactions transactions
 	members      *dledger.Links
+	unpushed     []*wire.LedgerMessage // see ledgerEnv.Send
 	batch        batchScratch
 	assignments  *assignments // since the first question
 
@@ -273,6 +275,8 @@ func (b *Broker) ownTimer(kind uint16, arg uint32) {
 		b.load()
 	case timerStart:
 		b.start()
+	case timerPush:
+		b.push()
 	case timerSend:
 		b.sendTurn()
 	case timerFast:

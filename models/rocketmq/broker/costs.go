@@ -34,10 +34,6 @@ const (
 	costTopic   = 1 * sim.Microsecond // for each topic, offset or group of a table sent or taken
 )
 
-// ledgerHandOver is what a measured send takes with DLedger beyond its CPU time and its way (cmd/dev/accuracy/rates). An entry passes
-// through several threads that park between their polls.
-const ledgerHandOver = 700 * sim.Microsecond
-
 // The defaults of serverSelectorThreads and serverWorkerThreads.
 const (
 	selectorThreads = 3
@@ -50,13 +46,16 @@ type threads struct {
 	codecs    *sim.Pool // decode, encode and encrypt for them
 	accepted  int       // connections, which the threads of both get in turn
 	senders   *sim.Pool
+	dispatch  *sim.Thread // ReputMessageService
 }
 
 func newThreads(p *sim.Proc, senders int) threads {
+	p.ParkCost = wire.ParkCost
 	return threads{
 		selectors: p.Pool(sim.PoolSpec{Name: "Netty selector", Bound: true}, selectorThreads),
 		codecs:    p.Pool(sim.PoolSpec{Name: "Netty codec", Bound: true}, codecThreads),
 		senders:   p.Pool(sim.PoolSpec{Name: "send", Setting: "sendMessageThreadPoolNums"}, senders),
+		dispatch:  p.Thread("dispatch"),
 	}
 }
 
@@ -73,9 +72,6 @@ func (b *Broker) Cost(c *sim.Conn, m any) (lane int, cost sim.Time) {
 	if _, ok := m.(*wire.HAReport); ok {
 		b.p.Charge(sim.WakeUp) // of GroupTransferService
 		return laneReader, wire.CostReport + wire.CostTransferred
-	}
-	if m, ok := m.(*wire.LedgerMessage); ok && m.Bytes > 0 {
-		b.p.Charge(ledgerHandOver)
 	}
 	return costOthers(m)
 }
@@ -133,11 +129,24 @@ func sendCosts(m *wire.SendMessageRequest) (outside, locked sim.Time) {
 
 // storeTimer runs a timer of the store, and books the work of ReputMessageService in it. It is false for other timers.
 func (b *Broker) storeTimer(kind uint16, arg uint32) bool {
+	if free := b.threads.dispatch.Free(); free > b.p.Now() && b.store.IsDispatchTimer(kind) {
+		b.p.At(free, kind, arg)
+		return true
+	}
+
 	before := b.store.Dispatched()
 	if !b.store.Timer(kind, arg) {
 		return false
 	}
-	b.p.Background(sim.Time(b.store.Dispatched()-before) * wire.CostDispatch)
+
+	// The thread is limited to one core, but not to its share of crowded ones. Producers never wait for it, so at rate: max they
+	// would push its rate far below what the broker sustains. A slave's has no limit, since its queues measure how far it has copied.
+	if cost := sim.Time(b.store.Dispatched()-before) * wire.CostDispatch; cost > 0 {
+		b.p.Background(cost)
+		if b.cfg.isMaster() {
+			b.threads.dispatch.Hold(b.p.Host.CoreTime(cost))
+		}
+	}
 	return true
 }
 

@@ -45,7 +45,30 @@ func (e *ledgerEnv) Probe(name string)                       { e.p.Probe(name) }
 func (e *ledgerEnv) Waited(why, whom string, since sim.Time) { e.p.Waited(why, whom, since) }
 func (e *ledgerEnv) Learnt(part string)                      { e.p.Learnt(part) }
 func (e *ledgerEnv) Paused(why string)                       { e.p.Paused(why) }
-func (e *ledgerEnv) Send(m *wire.LedgerMessage)              { e.members.Send(m) }
+
+// dispatcherPoll is how long the leader's EntryDispatchers sleep when they have nothing to push. An append does not wake them
+// (DLedgerEntryPusher in DLedger 0.3).
+const dispatcherPoll = sim.Millisecond
+
+// Send lets entries wait for the next poll. Other messages do not pass them.
+func (e *ledgerEnv) Send(m *wire.LedgerMessage) {
+	if m.Bytes == 0 && len(e.unpushed) == 0 {
+		e.members.Send(m)
+		return
+	}
+	e.unpushed = append(e.unpushed, m)
+	if len(e.unpushed) == 1 {
+		e.p.After(dispatcherPoll-e.p.Now()%dispatcherPoll, timerPush, 0)
+	}
+}
+
+// push is that poll.
+func (b *Broker) push() {
+	for _, m := range b.unpushed {
+		b.members.Send(m)
+	}
+	b.unpushed = b.unpushed[:0]
+}
 
 // Changed follows the member's role (DLedgerRoleChangeHandler.java): who does not lead is a slave at once,
 // a leader becomes master when all that it has is committed and dispatched.

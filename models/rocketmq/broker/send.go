@@ -108,13 +108,15 @@ func (b *Broker) nextSend() {
 		q.head++
 	}
 	if q.head == len(q.items) {
-		q.items, q.head, q.begun = q.items[:0], 0, 0
+		q.begun = 0
+		q.items, q.head = q.items[:0], 0
 		return
 	}
 	if q.head >= 1024 && 2*q.head >= len(q.items) {
 		n := copy(q.items, q.items[q.head:])
 		clear(q.items[n:])
-		q.items, q.head, q.begun = q.items[:n], 0, q.begun-q.head
+		q.begun -= q.head
+		q.items, q.head = q.items[:n], 0
 	}
 	q.turn, q.since = true, b.p.Now()
 	q.turns++

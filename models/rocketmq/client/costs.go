@@ -21,6 +21,7 @@ type threads struct {
 }
 
 func newThreads(p *sim.Proc) threads {
+	p.ParkCost = wire.ParkCost
 	return threads{
 		selector: p.Thread("Netty selector"),
 		codecs:   p.Pool(sim.PoolSpec{Name: "Netty codec", Bound: true}, codecThreads),

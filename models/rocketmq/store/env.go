@@ -64,7 +64,7 @@ func (s *Store) Timer(kind uint16, arg uint32) bool {
 	switch kind - s.opt.TimerBase {
 	case timerReput:
 		s.reputArmed = false
-		s.reput()
+		s.reputSome()
 	case timerReputAgain:
 		s.reput()
 	case timerStart:

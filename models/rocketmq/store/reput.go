@@ -1,6 +1,7 @@
 package store
 
 import (
+	"math"
 	"slices"
 
 	"github.com/mqsim/mqsim/sim"
@@ -78,8 +79,27 @@ func (s *Store) committed(r *request) bool {
 // reputWindow is how much of the log dispatch reads at once.
 const reputWindow = 256 << 10
 
+// reputTurn is how many messages a timer dispatches, so that a backlog becomes visible no sooner than its thread has had the time.
+const reputTurn = 256
+
+// IsDispatchTimer reports whether a timer is a turn of the dispatch loop. The caller may put it off while that thread is busy.
+func (s *Store) IsDispatchTimer(kind uint16) bool { return kind == s.opt.TimerBase+timerReput }
+
+// reputSome is such a turn.
+func (s *Store) reputSome() {
+	enough := s.stats.Dispatched + reputTurn
+	s.reputUntil(enough)
+	if s.stats.Dispatched >= enough && !s.reputArmed {
+		s.reputArmed = true
+		s.env.After(0, s.opt.TimerBase+timerReput, 0)
+	}
+}
+
 // reput dispatches what is new in the log (ReputMessageService.doReput).
-func (s *Store) reput() {
+func (s *Store) reput() { s.reputUntil(math.MaxInt64) }
+
+// reputUntil is reput until some messages have been dispatched in all.
+func (s *Store) reputUntil(enough int64) {
 	s.stuck = -1
 	if s.cqTries > 0 && s.env.Now() < s.cqRetry {
 		return
@@ -87,7 +107,7 @@ func (s *Store) reput() {
 	if low := s.log.min(); s.reputFrom < low {
 		s.reputFrom = low // "the reputFromOffset is smaller than minPyOffset": cleaned before dispatch
 	}
-	for end := s.reputEnd(); s.reputFrom < end; {
+	for end := s.reputEnd(); s.reputFrom < end && s.stats.Dispatched < enough; {
 		r := s.next()
 		if r == nil {
 			if !s.reputBytes(end) {

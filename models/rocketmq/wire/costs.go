@@ -55,3 +55,7 @@ const (
 	CostTLS    = 6_430 / sim.Speedup
 	CostTLSKiB = 2_450 / sim.Speedup
 )
+
+// ParkCost is the sim.Proc.ParkCost of brokers and clients. Unlike the costs above it is fitted, to the loads one and sixteen
+// (cmd/dev/accuracy/rates).
+const ParkCost = 30 * sim.Microsecond / sim.Speedup

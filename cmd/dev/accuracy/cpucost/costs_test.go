@@ -44,6 +44,9 @@ func deriveCosts(t *testing.T, b broker) map[string]float64 {
 		}
 	}
 	delete(costs, "")
+	if b.model == "rabbitmq" { // only its write tells a lone persistent message from a transient one
+		costs["CostQueueWrite"] = 1000 * float64(measuredPing(t, b.model, Shape{Queue: "classic"})-measuredPing(t, b.model, Shape{Queue: "transient"}))
+	}
 
 	for _, r := range b.remainders {
 		boots := r.derive(t, costs)

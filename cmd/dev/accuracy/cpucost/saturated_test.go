@@ -120,7 +120,7 @@ func rabbitRemainders() []remainder {
 		{"rest of the nodes, with mirrored queues", []string{"rabbitmq-mirrored"}, threads("brokers", ""), term{"CostMirrorRest", "message and mirror", twice},
 			append([]term{
 				{"CostQueue", "", messages}, {"CostQueueDeliver", "", delivered}, {"CostMirror", "", twice}, {"CostMirrorKiB", "", scaled(2, kib)},
-				{"CostPacket", "", packets},
+				{"CostQueueWrite", "", count("flushes")},
 			}, channels...)},
 	}
 }
