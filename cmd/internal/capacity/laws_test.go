@@ -8,7 +8,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/testutil/exempt"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -44,15 +43,9 @@ func findRate(t *testing.T, sc *scenarios.Scenario) float64 {
 	return healthy.rate()
 }
 
-// lawNoise is the factor by which two rates may differ by chance.
-var lawNoise = 1 + float(noFailure.noise())/100
-
-// unlawful has the changes that still break a law, by seed. No real run supports them.
-var unlawful = func() exempt.Table {
-	gathered := exempt.Within(lawNoise, 1.25,
-		"RabbitMQ confirms all messages of a flush together, and the model charges for each confirm and packet, but nothing for a write")
-	return exempt.Table{"19/x.producer.delivery_mode=2": gathered, "33/x.producer.delivery_mode=2": gathered, "34/disk.bandwidth=400MB": gathered}
-}()
+// lawNoise is the factor by which two rates may differ by chance: each search ends up to one step below the true rate, and a
+// change of the cluster moves its batches. The laws of the comparison allow the same tenth.
+const lawNoise = 1.1
 
 func TestRandomClustersObeyTheLaws(t *testing.T) {
 	testflag.Long(t)
@@ -60,7 +53,8 @@ func TestRandomClustersObeyTheLaws(t *testing.T) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			t.Parallel()
 			rnd, setup := rand.New(rand.NewPCG(uint64(seed), 0)), lawSystems[seed%len(lawSystems)]
-			cores, disk, link := oneOf(rnd, 1, 2, 4, 8), oneOf(rnd, 100, 400), oneOf(rnd, 1, 10)
+			cores := oneOf(rnd, 1, 2, 4, 8)
+			disk, link := oneOf(rnd, 100, 400), oneOf(rnd, 1, 10)
 			base := []string{
 				fmt.Sprint("cpu.cores=", cores), fmt.Sprint("disk.bandwidth=", disk, "MB"), fmt.Sprint("network.bandwidth=", link, "Gbit"),
 				"network.tls=" + oneOf(rnd, "none", "all"), "workload.messageSize=" + oneOf(rnd, "200B", "1KiB", "4KiB"),
@@ -74,8 +68,7 @@ func TestRandomClustersObeyTheLaws(t *testing.T) {
 
 			// excess is the rate that should be the lower one, over the other.
 			check := func(change []string, excess float64) {
-				figure := exempt.Figure{Name: fmt.Sprint(seed, "/", change[0]), Values: []float64{excess}, Passes: excess <= lawNoise}
-				assert.NoError(t, unlawful.Check(figure), "{%s} with %v", setup.system, base)
+				assert.LessOrEqual(t, excess, lawNoise, "%v, for {%s} with %v", change, setup.system, base)
 			}
 
 			rate := measure()
@@ -100,6 +93,7 @@ func TestAHigherCPULimitDoesNotLowerTheThroughput(t *testing.T) {
 		{`model: kafka, version: "4.0", topic: {replication.factor: 3, min.insync.replicas: 2}`, "4", "32", []string{
 			"network.tls=servers", "workload.partitionsPerTopic=4", "workload.producersPerTopic=24", "workload.consumersPerTopic=24", "workload.messageSize=1KiB",
 		}},
+		{`model: rocketmq, version: "5.5"`, "0.9", "1", []string{"workload.messageSize=1KiB", "x.producer.send=sync"}},
 		{`model: rabbitmq, version: "4.2", nodes: 1`, "2", "2.1", []string{"workload.partitionsPerTopic=1", "workload.messageSize=1KiB"}},
 	} {
 		less := findRate(t, scenario(t, c.system, append(c.load, "cpu.cores="+c.less)...))

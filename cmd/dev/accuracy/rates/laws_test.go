@@ -8,8 +8,9 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/cmd/dev/accuracy/cpucost"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/impact"
-	"github.com/mqsim/mqsim/internal/testutil/exempt"
 	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
@@ -45,35 +46,28 @@ var pairs = []pair{
 // disksInParallel is how many disks share one copy of the messages, in the setups in which not every server stores them all.
 var disksInParallel = map[string]int64{"rocketmq-sync-2m2s": 2, "rabbitmq-classic": 3}
 
-// raisedByWaiting has the rates that break the second law, as the ratio of the rate with the wait to that without it.
-var raisedByWaiting = func() exempt.Table {
-	gathered := exempt.Within(1.1, 1.25, "a flush gathers the confirms of many messages into one, and the model charges nothing for a write")
-	table := exempt.Table{
-		"rate/rocketmq-failover/broker.flushDiskType/delivered_rate": exempt.Within(1.1, 1.25,
-			"without a flush, the master accepts more than its disk can write, which takes CPU time from the pulls"),
-		"unbatched/rabbitmq-classic/producer.delivery_mode/throughput":             gathered,
-		"unbatched/rabbitmq-classic/producer.delivery_mode/sustainable_throughput": gathered,
-	}
+// noise is the share by which waiting may seem to raise a rate.
+const noise = 0.1
 
-	for _, load := range []string{"unbatched", "rate"} {
-		for _, metric := range []string{"throughput", "sustainable_throughput", "delivered_rate"} {
-			table[load+"/rabbitmq-mirrored/producer.delivery_mode/"+metric] = exempt.Within(1.1, 2,
-				"packets between the nodes take half of their CPU time, and a flush gathers the confirms of many messages into one")
+// Persistent messages share their confirms, so they could be the faster ones. That would justify an exemption from the second law.
+func TestPersistenceDoesNotRaiseTheRealRateOfRabbitMQ(t *testing.T) {
+	for _, setup := range []string{"rabbitmq-classic", "rabbitmq-mirrored"} {
+		all, err := cpucost.Read[Measurement]("testdata/real/" + setup + ".jsonl")
+		require.NoError(t, err)
+		measure := func(l Load) float64 {
+			boots := sliceutil.Filter(all, func(m Measurement) bool { return m.Load == l.Name })
+			require.NotEmpty(t, boots)
+			return trial{boots: boots}.average(measureRate)
 		}
+		assert.LessOrEqual(t, measure(DeliveryModes[1])/measure(DeliveryModes[0]), 1+noise, setup)
 	}
-	return table
-}()
+}
 
 func TestComparisonObeysBothLaws(t *testing.T) {
 	rates := []string{"throughput", "sustainable_throughput", "delivered_rate"}
-	var figures []string
 	for _, load := range []string{"unbatched", "rate"} {
 		for _, p := range pairs {
 			name := load + "/" + p.system + "/" + p.setting
-			for _, metric := range rates {
-				figures = append(figures, name+"/"+metric)
-			}
-
 			t.Run(name, func(t *testing.T) {
 				if p.quick != load {
 					testflag.Campaign(t)
@@ -84,14 +78,11 @@ func TestComparisonObeysBothLaws(t *testing.T) {
 					t.Logf("%s: %d/s, and %d/s with the wait", metric, hasty[metric].Whole(), waiting[metric].Whole())
 					assert.Positive(t, waiting[metric], metric)
 
-					ratio := float64(waiting[metric]) / float64(hasty[metric])
-					figure := exempt.Figure{Name: name + "/" + metric, Values: []float64{ratio}, Passes: ratio <= 1.1}
-					assert.NoError(t, raisedByWaiting.Check(figure), "waiting may raise a rate by a tenth")
+					assert.LessOrEqual(t, float64(waiting[metric])/float64(hasty[metric]), 1+noise, metric)
 				}
 			})
 		}
 	}
-	require.NoError(t, raisedByWaiting.Validate(figures))
 }
 
 func TestEverySetupHasAPair(t *testing.T) {
