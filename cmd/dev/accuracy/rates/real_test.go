@@ -142,7 +142,7 @@ func (r trial) simulate(t *testing.T) figures {
 
 func classify(run *result.Result) impact.LimitKind {
 	if limit, saturated := run.Resources.Limit(); saturated {
-		return impact.ClassifyLimit(limit, run.Resources)
+		return impact.ClassifyLimit(limit, run.Resources, run.Load.WaitingSenders)
 	}
 	return impact.LimitWaiting
 }
@@ -175,22 +175,16 @@ func (b bound) holds(r trial) bool { return b.measureError(r) >= b.low && b.meas
 
 // misses has the figures of the loads for corrections that are outside their bounds, as the simulated over the real one.
 var misses = exempt.Table{
-	"one/rocketmq-async/p50":         exempt.Within(0.25, 0.75, backToBack),
-	"one/rocketmq-async/rate":        exempt.Within(2, 4, backToBack),
-	"one/rabbitmq-classic/p50":       exempt.Within(0.25, 0.75, backToBack),
-	"one/rabbitmq-classic/rate":      exempt.Within(2, 4, backToBack),
-	"one/rabbitmq-quorum/traffic":    exempt.Within(1.25, 1.5, quorumTraffic),
-	"steady/rabbitmq-quorum/traffic": exempt.Within(1.25, 1.5, quorumTraffic),
+	"one/rabbitmq-classic/p50":      exempt.Within(0.25, 0.75, backToBack),
+	"one/rabbitmq-classic/rate":     exempt.Within(2, 4, backToBack),
+	"sixteen/rabbitmq-classic/rate": exempt.Within(2, 4, backToBack),
 	"link/kafka-acks-1/rate": exempt.Within(1.25, 5,
 		"producers fill the links, and consumers get what the starved followers fetch, which is at most a third of what is acknowledged"),
 	"link/rocketmq-sync-2m2s/rate": exempt.Within(1.25, 2, "real producers avoided one of the two masters for a time, so only one link was always full"),
 }
 
-const (
-	backToBack = "a send that waits for nothing else takes the time of waking threads, which was four times as much CPU time as the models have; " +
-		"their delay of a lone send shrinks when sends follow each other closely"
-	quorumTraffic = "the model delivers from the leader instead of the consumer's node, and sends more small packets; that is less than two more copies"
-)
+const backToBack = "a real message cost two to three times the CPU time that the model charges; Erlang's threads pay nothing for waking, " +
+	"and the delay of a lone send shrinks when sends follow each other closely"
 
 // TestModelsAgreeWithRealBrokers simulates every trial in an exhaustive run, and otherwise those of one sender. A load that is held out has
 // no bounds, since a failing check would lead to a correction; like all others it must still give its stored figures.

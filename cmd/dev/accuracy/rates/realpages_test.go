@@ -53,7 +53,7 @@ func findMedianError(trials []trial) string {
 }
 
 func scoreTrials(trials []trial) string {
-	table := "| on real brokers | blind: five loads | not blind: four loads |\n|---|--:|--:|\n"
+	table := "| on real brokers | blind: five loads | not blind: seven loads |\n|---|--:|--:|\n"
 	for _, line := range []struct {
 		title string
 		score func([]trial) string
@@ -92,7 +92,7 @@ func scoreKinds(trials []trial, rows []row) (ranges map[impact.LimitKind]percent
 		title string
 	}{
 		{impact.LimitBandwidth, "a link or a disk's bandwidth"},
-		{impact.LimitWaiting, "waiting for round trips and flushes"},
+		{impact.LimitWaiting, "round trips and flushes, or at most 64 messages in flight"},
 		{impact.LimitCPU, "cores or a thread"},
 	} {
 		ranges[k.kind] = findRange(errors[k.kind])

@@ -77,7 +77,7 @@ func TestPage(t *testing.T) {
 // TestREADMEsQuoteTheScores finds each score of the loads that were held out.
 func TestREADMEsQuoteTheScores(t *testing.T) {
 	trials := sliceutil.Filter(readTrials(t), heldOut)
-	for _, b := range []bound{oneSend, linkRate, topRate} {
+	for _, b := range []bound{oneSend, linkRate, topRate, senderRate} {
 		all := sliceutil.Filter(trials, b.applies)
 		for page, format := range map[string]string{"README.md": "%d of %d", "README.zh-CN.md": "%[2]d 项中有 %[1]d 项"} {
 			text, err := os.ReadFile(repo.Path(page))
