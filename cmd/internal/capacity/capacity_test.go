@@ -109,14 +109,14 @@ func TestRatesMatchCalculation(t *testing.T) {
 func TestRatesMatchBisection(t *testing.T) {
 	testflag.Long(t)
 	for _, c := range [][2]string{
-		{kafka, slowLink}, {rocketmq + ", mode: dledger", slowLink}, {quorum, slowLink}, {mirrored, "cpu.speed=0.01"},
+		{kafka, slowLink}, {rocketmq + ", mode: dledger", slowLink}, {quorum, slowLink}, {mirrored, "cpu.speed=0.04"},
 	} {
 		t.Run(c[0], func(t *testing.T) {
 			low, high := 0.0, 512.0
 			for high-low > 0.03*high {
 				rate := (low + high) / 2
 				m := run(t, scenario(t, c[0], c[1], fmt.Sprint("workload.producerRate=", rate)))
-				if float(min(m["throughput"], m["delivered_rate"])) >= 0.99*rate && m["e2e_p99"].Cmp(result.Int(1)) <= 0 {
+				if float(min(m["throughput"], m["delivered_rate"])) >= 0.99*rate && max(m["p99"], m["e2e_p99"]).Cmp(result.Int(1)) <= 0 {
 					low = rate
 				} else {
 					high = rate
