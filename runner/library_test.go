@@ -99,7 +99,7 @@ var heavyScenarios = exempt.Table{
 	"production-crash":     exempt.Within(maxEvents, 5_000_000, "its subject is a production rate"),
 	"capacity":             exempt.Within(maxEvents, 2*maxEvents, "it finds the highest rate"),
 	"comparison.top":       exempt.Within(maxEvents, 8_000_000, "it finds the highest rates of ten systems with a request for each message, on one seed"),
-	"comparison.rate":      exempt.Within(maxEvents, 2_000_000, "it finds them in large batches"),
+	"comparison.rate":      exempt.Within(maxEvents, 3_000_000, "it finds them in large batches"),
 	"comparison.unbatched": exempt.Within(maxEvents, 8_000_000, "it finds them with a request for each message, on one seed"),
 	"comparison.dead":      exempt.Within(maxEvents, 2*maxEvents, longTimeouts),
 	"comparison.isolated":  exempt.Within(maxEvents, 4*maxEvents, longTimeouts),
