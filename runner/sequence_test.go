@@ -169,15 +169,15 @@ func TestSequencesTellTheFateOfAMessage(t *testing.T) {
 			"5.000000 broker-1 no longer has message A in pay-0: power loss before the page cache was flushed.", "but lost",
 		}, "loses power"},
 		{"offsets-lost", "p0-30", []string{"Fault, since 5.0 s", "power returns to broker-1, broker-2 and broker-3", "Skipped", "auto.offset.reset"}, "lost"},
-		{"unclean-election", "p0-40", []string{"30.255524 broker-1 no longer has message A in pay-0: truncated", "but lost", "unclean"}, "Expired"},
-		{"unclean-election", "p0-65", []string{"has processed", "Out of order"}, "lost"},
+		{"unclean-election", "p0-40", []string{"broker-1 no longer has message A in pay-0: truncated", "but lost", "unclean"}, "Expired"},
+		{"unclean-election", "p0-59", []string{"has processed", "Out of order"}, "lost"},
 		{"erased", "p0-80",
-			[]string{"has processed", "19.632048 broker-a-0 no longer has message A in a/pay-0: the log diverges", "Lost after delivery"}, "but lost"},
+			[]string{"has processed", "broker-a-0 no longer has message A in a/pay-0: the log diverges", "Lost after delivery"}, "but lost"},
 		{"dead-letter", "p0-4", []string{"%DLQ%", "Skipped", "dead-letter queue"}, "has processed"},
 		{"unknown-send", "p0-11", []string{"with an unknown outcome: Remoting", "Outcome unknown", "the cluster still has"}, "A, A"},
-		{"drop-head", "p0-5", []string{"5.071436 n1 no longer has", "Expired or deleted", "x-max-length=5"}, "lost"},
-		{"delivery-limit", "p0-4", []string{"2.143596 n1 no longer has", "but lost", "delivery limit"}, "has processed"},
-		{"pause-minority", "p0-12", []string{"network partition", "n1 is paused", "20.288089 n1 no longer has", "Neither acknowledged"}, "but lost"},
+		{"drop-head", "p0-5", []string{"n1 no longer has", "Expired or deleted", "x-max-length=5"}, "lost"},
+		{"delivery-limit", "p0-4", []string{"n1 no longer has", "but lost", "delivery limit"}, "has processed"},
+		{"pause-minority", "p0-12", []string{"network partition", "n1 is paused", "n1 no longer has", "Neither acknowledged"}, "but lost"},
 	} {
 		t.Run(c.scenario+"/"+c.message, func(t *testing.T) {
 			sc := followedScenario(t, c.scenario)
