@@ -84,7 +84,7 @@ func TestAllCommandsGiveADeploymentOneThroughput(t *testing.T) {
 			require.Equal(t, codeOK, code, printed)
 			code, printed = runInProcess("capacity -q " + out + "/mine.yaml --out json=" + out + "/capacity.json")
 			require.Equal(t, codeOK, code, printed)
-			assert.Regexp(t, `healthy +[\d,]+ .* assumed `, printed)
+			assert.Regexp(t, `healthy +[\d,.]+ .* assumed `, printed)
 			sys := decodeFile[capacity.Report](t, out+"/capacity.json").Systems[0]
 			assert.Equal(t, c.partitions, sys.Setup.Partitions)
 

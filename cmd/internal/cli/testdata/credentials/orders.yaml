@@ -12,7 +12,7 @@ streams:
     consumers: [{count: 1}]
 systems:
   kafka:
-    version: "4.1"
+    version: "4.1.0"
     broker:
       <<: *tls
       ssl.keystore.password: *password
