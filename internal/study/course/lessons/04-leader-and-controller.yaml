@@ -49,13 +49,13 @@ stops:
       broker-1 is back, and now the controller, broker-3, crashes. Writes continue, because messages do not pass through it. But
       until it has a successor, no failed leader can be replaced.
     zh: broker-1 已恢复，现在 controller（broker-3）宕机。写入照常进行，因为消息不经过 controller。但在新 controller 产生之前，任何分区都无法选举 leader。
-  - at: {view: zk, step: zookeeper, host: broker-2, skip: 2}
-    highlight: [{fact: /controller}, {request: zookeeper, host: zk-1, last: 2}, {request: zookeeper, host: broker-2, last: 1}, {host: broker-1}]
+  - at: {view: zk, step: zookeeper, host: broker-1, skip: 2}
+    highlight: [{fact: /controller}, {request: zookeeper, host: zk-1, last: 2}, {request: zookeeper, host: broker-1, last: 1}, {host: broker-2}]
     cards: [K19]
     en: >-
       With ZooKeeper, the controller is the broker that holds the ephemeral node /controller. After {since-fault} the old session
-      expires and the node vanishes. The brokers race to create it again, and broker-1 wins.
-    zh: ZooKeeper 模式下，谁持有临时节点 /controller，谁就是 controller。宕机 {since-fault}后，旧会话过期，节点消失。各 broker 争相重新创建它，broker-1 抢到了。
+      expires and the node vanishes. The brokers race to create it again, and broker-2 wins.
+    zh: ZooKeeper 模式下，谁持有临时节点 /controller，谁就是 controller。宕机 {since-fault}后，旧会话过期，节点消失。各 broker 争相重新创建它，broker-2 抢到了。
   - at: {view: kraft-leader, step: role, host: broker-2}
     highlight: [{fact: broker-1}, {fact: t0-0}, {request: heartbeat, from: broker-2, last: 1, uncounted: true}, {host: broker-2}]
     cards: [K35]
