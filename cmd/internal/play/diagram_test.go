@@ -201,6 +201,7 @@ func (b *tab) acksLadder() {
 	b.resize(390, 844)
 	b.Do(`mqsimPlay.seek(Infinity)`)
 	require.Contains(t, b.texts("#headline"), prediction.Choices[prediction.Right].En)
+	b.await("#fix")
 	require.True(t, b.inView(".room:not(.aside) .stage"), "the end leaves a phone room for the brokers")
 	b.resize(1366, 768)
 }
