@@ -193,6 +193,9 @@ func (m *writer) follow(x *wire.StreamFollow) {
 	}
 	if tail, ok := m.log.Tail(); ok && x.Next == m.log.Next() { // it lacks nothing: its log has the tail
 		m.replicas[len(m.replicas)-1].acked = tail.Chunk + 1
+		if m.announced > 0 { // the others were told before it attached, and it gets no chunk that would tell it
+			m.n.Cast(x.From, &wire.StreamChunks{To: x.From, From: m.pr.Pid, Committed: m.committed})
+		}
 		m.agree()
 	}
 }
