@@ -98,7 +98,9 @@ func (c *CPU) remove(thread share) {
 func (c *CPU) isCrowded(threads int) bool { return Time(threads)*1000 > c.capacity }
 
 // hasBacklog reports whether a thread has work for a whole time slice. Others then get their work in batches.
-func (c *CPU) hasBacklog() bool { return len(c.runnable) > 0 && Time(c.runnable[0]-c.progress) >= timeSlice }
+func (c *CPU) hasBacklog() bool {
+	return len(c.runnable) > 0 && Time(c.runnable[0]-c.progress) >= timeSlice
+}
 
 // stretch returns how long it takes until each of some threads has had a CPU time.
 func (c *CPU) stretch(each share, threads int) Time {
