@@ -25,7 +25,8 @@ var lawSystems = []struct {
 	{`model: rocketmq, version: "4.9", slaves: 1`, []string{"x.broker.brokerRole=SYNC_MASTER"}},
 	{`model: rocketmq, version: "5.5", mode: controller, slaves: 2`, []string{"x.broker.allAckInSyncStateSet=true"}},
 	{`model: rabbitmq, version: "4.2", nodes: 3, producer: {delivery_mode: 1}`, []string{"x.producer.delivery_mode=2"}},
-	{`model: rabbitmq, version: "4.2", nodes: 3, queue: {x-queue-type: quorum, x-quorum-initial-group-size: 1}`, []string{"x.queue.x-quorum-initial-group-size=3"}},
+	{`model: rabbitmq, version: "4.2", nodes: 3, queue: {x-queue-type: quorum, x-quorum-initial-group-size: 1}`,
+		[]string{"x.queue.x-quorum-initial-group-size=3"}},
 }
 
 func oneOf[T any](rnd *rand.Rand, values ...T) T { return values[rnd.IntN(len(values))] }
