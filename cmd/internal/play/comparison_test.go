@@ -4,12 +4,9 @@ import (
 	"encoding/json"
 	"fmt"
 	"io/fs"
-	"net/http"
-	"net/http/httptest"
 	"strconv"
 	"strings"
 	"testing"
-	"testing/fstest"
 
 	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
@@ -176,20 +173,15 @@ func TestTheStaticMatrixNeedsNoEngine(t *testing.T) {
 	testflag.Long(t)
 	stored := readComparison(t)
 	stored.En.Rows[2].Cells[0].Causes = []string{"on real brokers: <kafka> differs"}
-	files, site := map[string][]byte{}, fstest.MapFS{}
+	files := map[string][]byte{}
 	require.NoError(t, pageInto(files))
 	for name, v := range map[string]any{"catalogue.json": New().Catalogue(), "comparison.json": stored} {
 		text, err := json.Marshal(v)
 		require.NoError(t, err)
 		files[name] = text
 	}
-	for name, text := range files {
-		site[name] = &fstest.MapFile{Data: text}
-	}
-	server := httptest.NewServer(http.FileServerFS(site))
-	t.Cleanup(server.Close)
 
-	b := browser(t, server.URL+"/#comparison")
+	b := browser(t, host(t, files)+"#comparison")
 	b.await("[data-cell]")
 	require.NotContains(t, b.texts("[data-cell]"), "✓", "a tick beside a loss would read as passed")
 	b.Do(fmt.Sprintf(`document.querySelector(%q).focus()`, selectCell("crash/kafka-acks-1")))

@@ -4,10 +4,7 @@ import (
 	"bytes"
 	"compress/gzip"
 	"encoding/json"
-	"net/http"
-	"net/http/httptest"
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -15,30 +12,14 @@ import (
 
 	"github.com/mqsim/mqsim/internal/study/course"
 	"github.com/mqsim/mqsim/internal/testutil/repo"
-	"github.com/mqsim/mqsim/internal/testutil/testflag"
-	"github.com/mqsim/mqsim/result"
-	"github.com/mqsim/mqsim/runner"
 )
-
-// host serves a folder as any web host would, and opens it in a browser.
-func host(t *testing.T, dir string) *tab {
-	server := httptest.NewServer(http.FileServer(http.Dir(dir)))
-	t.Cleanup(server.Close)
-	return browser(t, server.URL+"/")
-}
 
 // The static site has the same page without a server, and the engine in the browser.
 func TestPageOfTheFolder(t *testing.T) {
-	testflag.Campaign(t) // it compiles the engine for the browser
-	dir := filepath.Join(t.TempDir(), "site")
-	compressionLevel, storedSeeds = 1, 0
-	t.Cleanup(func() { compressionLevel, storedSeeds = best, runner.AffordableSeeds })
-	require.NoError(t, Build(t.Context(), dir, func(text result.Text) { t.Log(text.En) }))
-	require.NoError(t, checkFolder(dir, nil), "a build can be repeated")
+	site := staticSite(t)
+	checkEnginePackages(t, site[engineFile])
 
-	checkEnginePackages(t, filepath.Join(dir, engineFile))
-
-	b := host(t, dir)
+	b := browser(t, host(t, site))
 	require.Contains(t, b.Do(`performance.getEntriesByType('resource').map(r => r.name)`), "/small-kafka-acks.json")
 	b.lookUpTerms()
 	b.breakAndChange()
@@ -51,9 +32,7 @@ func TestPageOfTheFolder(t *testing.T) {
 	b.firstLesson()
 	require.Contains(t, b.Do(`performance.getEntriesByType('resource').map(r => r.name)`), "/lesson-1-try.json")
 	for _, l := range course.Lessons() {
-		stored, err := os.ReadFile(filepath.Join(dir, l.Experiment().ID+".json"))
-		require.NoError(t, err)
-		require.Contains(t, string(stored), `"changed":true`, l.ID)
+		require.Contains(t, string(site[l.Experiment().ID+".json"]), `"changed":true`, l.ID)
 	}
 	b.playCells()
 	b.previews()
@@ -85,9 +64,7 @@ func TestSizeOfTheFirstPicture(t *testing.T) {
 
 // checkEnginePackages checks that the engine has the translations of all its packages, and no package that it can
 // do without.
-func checkEnginePackages(t *testing.T, file string) {
-	code, err := os.ReadFile(file)
-	require.NoError(t, err)
+func checkEnginePackages(t *testing.T, code []byte) {
 	list, err := goTool(t.Context(), "", []string{"GOOS=js", "GOARCH=wasm"}, "list", "-deps", "./wasm")
 	require.NoError(t, err)
 	for path := range strings.FieldsSeq(list) {

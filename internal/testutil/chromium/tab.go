@@ -27,7 +27,8 @@ func Open(t *testing.T, url string, limit time.Duration) *Tab {
 	t.Helper()
 	ctx := Start(t, limit)
 	b := &Tab{t: t, Ctx: ctx}
-	home, _, _ := strings.Cut(url, "?")
+	home, _, _ := strings.Cut(url, "#")
+	home, _, _ = strings.Cut(home, "?")
 	b.must(chromedp.Listen(ctx, func(e any) {
 		switch e := e.(type) {
 		case *network.EventRequestWillBeSent:
