@@ -101,7 +101,7 @@ func (p *clusterPair) reportOverload(keys []Difference) bool {
 	was, is := p.throughput.Base, p.throughput.New
 	problem := Problem{Class: Regression, metric: sustainable, isFinal: true}
 	for i, rate := range is.States {
-		carried := was.States[i].Value > 0 && was.States[i].Value >= was.Load
+		carried := was.States[i].Value > 0 && was.States[i].Value >= was.Load && was.States[i].Offline == 0
 		if carried && rate.Value < is.Load && (i == 0 || rate.Value > 0) {
 			problem.Failures = append(problem.Failures, auditrecord.States[i])
 		}
@@ -150,11 +150,13 @@ func (p *clusterPair) reportFall(keys []Difference, budget Budget) {
 	p.report(problem, keys)
 }
 
-// findFalls returns the states whose rate has fallen by more than a budget and the noise.
+// findFalls returns the states whose rate has fallen by more than a budget and the noise. A rate that was reached only with offline
+// partitions is no measure for one with all of them.
 func findFalls(was, is *auditrecord.Rates, budget Budget) (states []int) {
 	for i, before := range was.States {
 		allowed := max(result.Number(budget.allowed(float64(before.Value))), before.Value.Share(before.Noise))
-		if before.Value-is.States[i].Value > allowed {
+		isBackOnline := before.Offline > 0 && is.States[i].Offline == 0 && is.States[i].Value > 0
+		if before.Value-is.States[i].Value > allowed && !isBackOnline {
 			states = append(states, i)
 		}
 	}

@@ -16,6 +16,9 @@ func TestVerdictsOnRates(t *testing.T) {
 		return &auditrecord.Rates{Load: result.Int(load), States: [2]auditrecord.Rate{{Value: result.Int(healthy)}, {Value: result.Int(down)}}}
 	}
 
+	offline := rates(100, 200, 600)
+	offline.States[1].Offline = 4
+
 	for name, c := range map[string]struct {
 		was, is   *auditrecord.Rates
 		hasDefect bool   // on both sides
@@ -27,6 +30,7 @@ func TestVerdictsOnRates(t *testing.T) {
 		"a small fall to the load":    {was: rates(100, 200, 110), is: rates(100, 200, 100)},
 		"an overload on both sides":   {was: rates(100, 200, 95), is: rates(100, 200, 90)},
 		"an outage":                   {was: rates(100, 200, 110), is: rates(100, 200, 0), want: "with a broker down, the sustainable throughput falls by 100 %"},
+		"partitions back online":      {was: offline, is: rates(100, 200, 90)},
 		"beside an old defect":        {was: rates(0, 200, 110), is: rates(0, 0, 0), hasDefect: true, want: "the sustainable throughput falls by 100 %"},
 	} {
 		t.Run(name, func(t *testing.T) {

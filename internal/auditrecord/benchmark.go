@@ -43,7 +43,13 @@ type Rate struct {
 	Limit result.Text
 	// Noise is by how many percent another placement of the replicas can change it.
 	Noise result.Number
+	// Offline counts the partitions or queues that could be neither written nor read. The others then took their share of the load,
+	// so Value is not a rate of the whole cluster.
+	Offline int
 }
+
+// Exceeds reports whether a rate is better than another. One with offline partitions never is, however high.
+func (r Rate) Exceeds(other Rate) bool { return r.Offline == 0 && r.Value > other.Value }
 
 // Throughput is what is known about the rates of a cluster of the work tree.
 type Throughput struct {

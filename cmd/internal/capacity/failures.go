@@ -92,6 +92,21 @@ func worstOf(ctx context.Context, candidates []*search, light float64) (*search,
 	return worst, nil
 }
 
+// countOffline returns how many partitions could be neither written nor read at the highest sustained rate. A RocketMQ queue without a
+// master is not offline while a slave runs: consumers read from that, and producers use the queues of the other groups.
+func (s *search) countOffline() (n int) {
+	if s.best == nil {
+		return 0
+	}
+	for _, p := range s.best.Partitions {
+		isReadable := s.sys.Model == "rocketmq" && len(p.Replicas) > 0
+		if p.Leader == "" && !isReadable {
+			n++
+		}
+	}
+	return n
+}
+
 // skew is the largest share of the leaders that one broker has.
 func (t *trial) skew() (most float64) {
 	for _, broker := range t.Brokers {

@@ -36,6 +36,7 @@ func (s *search) state() State {
 		return out
 	}
 	out.Resources, out.Range = s.best.Resources, s.likelyRange(s.best)
+	out.Offline = s.countOffline()
 	s.explain(&out)
 	if out.Limit != nil && s.above != nil && s.above.Acked < 0.8*out.Rate {
 		out.Notes = append(out.Notes, i18n.Textf("Under overload it falls to %s messages/s.", figure(round(s.above.Acked))))

@@ -28,7 +28,7 @@ func MeasureRates(ctx context.Context, sc *scenarios.Scenario, sys *scenarios.Sy
 	c = healthy.cluster
 	setup := c.setup(saturated.Measurement)
 	out := &auditrecord.Rates{Load: number(c.statedRate()), Assumed: setup.Assumed, Setup: i18n.Join(setup.items(sys.Model), "; ")}
-	out.States[0], out.States[1] = healthy.summarize(), healthy.summarize()
+	out.States[0], out.States[1] = healthy.state().summarize(), healthy.state().summarize()
 	if healthy.rate() == 0 {
 		return out, nil
 	}
@@ -41,7 +41,7 @@ func MeasureRates(ctx context.Context, sc *scenarios.Scenario, sys *scenarios.Sy
 		return nil, err
 	}
 
-	out.States[1] = down.summarize()
+	out.States[1] = down.state().summarize()
 	return out, nil
 }
 
@@ -53,6 +53,6 @@ func (s *search) settle(ctx context.Context, guess float64) error {
 	return s.decide(ctx, s.statedRate())
 }
 
-func (s *search) summarize() auditrecord.Rate {
-	return auditrecord.Rate{Value: number(s.rate()), Limit: s.state().limitLabel(), Noise: s.failure.noise()}
+func (s State) summarize() auditrecord.Rate {
+	return auditrecord.Rate{Value: number(s.Rate), Limit: s.limitLabel(), Noise: s.Failure.noise(), Offline: s.Offline}
 }

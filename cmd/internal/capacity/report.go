@@ -70,6 +70,8 @@ type State struct {
 	Rate  float64 `json:"rate"`
 	Bytes int64   `json:"bytes_per_second"`
 	Basis Basis   `json:"basis"`
+	// Offline counts the partitions or queues that could be neither written nor read at Rate. The others took their share.
+	Offline int `json:"offline,omitempty"`
 	// Range holds the lowest and the highest rate that a real cluster is likely to sustain; nil if Rate is 0.
 	Range []float64 `json:"range,omitempty"`
 	// Headroom is Rate divided by the scenario's own rate, unless that is max or was assumed.
