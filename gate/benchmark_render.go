@@ -6,6 +6,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/layout"
+	"github.com/mqsim/mqsim/report/benchtable"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -125,7 +126,7 @@ func (f Figure) wordValues() (was, is i18n.Text) {
 		case value.IsNever():
 			return i18n.T("until repair")
 		}
-		return quantity(*value, about.Unit, 3)
+		return benchtable.Quantity(*value, about.Unit, 3)
 	}
 	return word(f.Base), word(f.New)
 }

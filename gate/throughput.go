@@ -5,6 +5,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/report/benchtable"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -142,7 +143,8 @@ func (p *clusterPair) reportFall(keys []Difference, budget Budget) {
 	}
 
 	before, after := was.States[fallen[0]].Value, is.States[fallen[0]].Value
-	why := i18n.Textf("the sustainable throughput falls by %s %%, and the budget is %s", rounded(-float(changeOf(before, after)), 2), wordBudget(budget))
+	fall := benchtable.Round(-float(changeOf(before, after)), 2)
+	why := i18n.Textf("the sustainable throughput falls by %s %%, and the budget is %s", fall, wordBudget(budget))
 	if p.cost.Without != nil {
 		why = i18n.Textf("apart from the cost of %s, %s", i18n.Names(p.cost.Settings), why)
 	}
@@ -170,7 +172,7 @@ func inState(state int, text i18n.Text) i18n.Text {
 	return i18n.Textf("with a broker down, %s", text)
 }
 
-func wordRate(rate result.Number) i18n.Text { return quantity(rate, result.UnitRate, 3) }
+func wordRate(rate result.Number) i18n.Text { return benchtable.Quantity(rate, result.UnitRate, 3) }
 
 func wordBudget(b Budget) i18n.Text {
 	if b.Absolute {

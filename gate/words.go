@@ -3,10 +3,10 @@ package gate
 import (
 	"cmp"
 	"math"
-	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/report/benchtable"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -66,18 +66,18 @@ func (r Row) values() (was, is i18n.Text) {
 
 	about, _ := result.LookupMetric(strings.TrimSuffix(r.Metric, perMessage))
 	digits := 3
-	for digits < 6 && r.Base != r.New && quantity(r.Base, about.Unit, digits) == quantity(r.New, about.Unit, digits) {
+	for digits < 6 && r.Base != r.New && benchtable.Quantity(r.Base, about.Unit, digits) == benchtable.Quantity(r.New, about.Unit, digits) {
 		digits++
 	}
 	side := func(mean result.Number, span [2]result.Number) i18n.Text {
 		if span[0] == span[1] || (!mean.IsNever() && span[1]-span[0] <= mean/50) { // a narrow range says nothing
-			return quantity(mean, about.Unit, digits)
+			return benchtable.Quantity(mean, about.Unit, digits)
 		}
-		low, high := quantity(span[0], about.Unit, digits), quantity(span[1], about.Unit, digits)
+		low, high := benchtable.Quantity(span[0], about.Unit, digits), benchtable.Quantity(span[1], about.Unit, digits)
 		if mean.IsNever() {
 			return i18n.Textf("%s to %s", low, high)
 		}
-		return i18n.Textf("%s (%s to %s)", quantity(mean, about.Unit, digits), low, high)
+		return i18n.Textf("%s (%s to %s)", benchtable.Quantity(mean, about.Unit, digits), low, high)
 	}
 	return side(r.Base, r.BaseRange), side(r.New, r.NewRange)
 }
@@ -93,13 +93,13 @@ func (r Row) change() string {
 	case r.Percent.IsNever():
 		return ""
 	case r.Percent >= result.Int(200):
-		return rounded(float(r.Percent)/100+1, 2) + "×"
+		return benchtable.Round(float(r.Percent)/100+1, 2) + "×"
 	case r.Percent < result.Int(-99):
-		return "-" + rounded(-float(r.Percent), 4) + " %"
+		return "-" + benchtable.Round(-float(r.Percent), 4) + " %"
 	case r.Percent < 0:
-		return "-" + rounded(-float(r.Percent), 2) + " %"
+		return "-" + benchtable.Round(-float(r.Percent), 2) + " %"
 	}
-	return "+" + rounded(float(r.Percent), 2) + " %"
+	return "+" + benchtable.Round(float(r.Percent), 2) + " %"
 }
 
 // move says in one line how the figure of a row has changed.
@@ -118,36 +118,5 @@ func (r Row) move() i18n.Text {
 
 // text is move, with the scenario and system.
 func (r Row) text() i18n.Text { return i18n.Textf(colon, r.Scenario+" "+r.System, r.move()) }
-
-// quantity writes a value with its unit and so many significant digits.
-func quantity(n result.Number, unit result.Unit, digits int) i18n.Text {
-	v := float(n)
-	switch {
-	case n.IsNever():
-		return i18n.T("never")
-	case unit == result.UnitCount:
-		return i18n.Raw(rounded(v, digits))
-	case unit == result.UnitRate, unit == result.UnitFactor:
-		return i18n.Raw(rounded(v, digits) + string(unit))
-	case unit == result.UnitSeconds && v > 0 && v < 1:
-		return i18n.Raw(rounded(v*1000, digits) + " ms")
-	case unit == result.UnitBytes, unit == result.UnitByteRate:
-		prefixes := []string{"", "k", "M", "G", "T"}
-		for ; v >= 1000 && len(prefixes) > 1; prefixes = prefixes[1:] {
-			v /= 1000
-		}
-		return i18n.Raw(rounded(v, digits) + " " + prefixes[0] + string(unit))
-	}
-	return i18n.Raw(rounded(v, digits) + " " + string(unit))
-}
-
-// rounded writes a number with so many significant digits. It keeps all digits before the point, with separators.
-func rounded(v float64, digits int) string {
-	if math.Abs(v) >= math.Pow10(digits-1) {
-		return i18n.Number(int64(math.Round(v)))
-	}
-	v, _ = strconv.ParseFloat(strconv.FormatFloat(v, 'g', digits, 64), 64) // it reads what was just written
-	return strconv.FormatFloat(v, 'f', -1, 64)
-}
 
 func float(n result.Number) float64 { return float64(n) / float64(one) }

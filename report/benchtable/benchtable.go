@@ -1,0 +1,118 @@
+// Package benchtable is the benchmark table: a row for each system, with its lost messages, its downtime and its sustainable throughput.
+// The reports of compare --against and of capacity --target open with it. It only lays out what its caller has measured and judged.
+package benchtable
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/layout"
+	"github.com/mqsim/mqsim/result"
+)
+
+// Table is a benchmark table. A column that no row fills is left out.
+type Table struct {
+	// Subject is the title of the first column; "system" if it is zero.
+	Subject i18n.Text
+	// Extra has the titles of the caller's own columns, which follow the first.
+	Extra []i18n.Text
+	Rows  []Row
+}
+
+// Row has the figures of a system, or those of one failure.
+type Row struct {
+	Name i18n.Text
+	// Extra has a cell for each of the table's extra columns. A newline begins a second line.
+	Extra []i18n.Text
+	// Lost counts messages, and Writes and Reads are downtimes in seconds. result.Never lasts until the repair.
+	Lost, Writes, Reads Figure
+	// Healthy and BrokerDown are sustainable throughputs in messages per second.
+	Healthy, BrokerDown Figure
+}
+
+// Figure is one cell. The zero value was not measured.
+type Figure struct {
+	Value *result.Number
+	// Was is the former value of a figure that has changed.
+	Was  *result.Number
+	Mark Mark
+	// Note is a few words on a second line.
+	Note i18n.Text
+}
+
+// Mark is the judgement of a figure.
+type Mark int
+
+// The marks.
+const (
+	Unmarked Mark = iota
+	Worse
+	Better
+)
+
+// style is what differs between a terminal and Markdown.
+type style struct {
+	signs  map[Mark]string
+	escape func(string) string
+}
+
+// Text returns the table for a terminal, in the language en or zh. Its lines need layout.Release.
+func (t *Table) Text(lang string) *layout.Table {
+	grid := t.layOut(lang, style{map[Mark]string{Worse: "✗ ", Better: "✓ "}, func(text string) string { return text }})
+	grid.Rule = "─"
+	return grid
+}
+
+// Markdown returns the table with cells in Markdown, in which names stay text.
+func (t *Table) Markdown(lang string) *layout.Table {
+	return t.layOut(lang, style{map[Mark]string{Worse: "❌ ", Better: "✅ "}, layout.Escape})
+}
+
+func (t *Table) layOut(lang string, st style) *layout.Table {
+	grid := &layout.Table{Rows: make([][]layout.Cell, len(t.Rows))}
+	add := func(title i18n.Text, isNumber bool, word func(Row) string) {
+		if !slices.ContainsFunc(t.Rows, func(r Row) bool { return word(r) != "" }) {
+			return
+		}
+		grid.Columns = append(grid.Columns, layout.Column{Title: st.escape(title.In(lang)), Right: isNumber})
+		for i, r := range t.Rows {
+			grid.Rows[i] = append(grid.Rows[i], layout.Cell{Text: cmp.Or(word(r), "-")})
+		}
+	}
+
+	add(cmp.Or(t.Subject, i18n.T("system")), false, func(r Row) string { return st.escape(r.Name.In(lang)) })
+	for i, title := range t.Extra {
+		add(title, true, func(r Row) string { return st.escape(r.Extra[i].In(lang)) })
+	}
+	add(i18n.T("lost messages"), true, func(r Row) string { return r.Lost.word(result.UnitCount, lang, st) })
+	add(i18n.T("write downtime"), true, func(r Row) string { return r.Writes.word(result.UnitSeconds, lang, st) })
+	add(i18n.T("read downtime"), true, func(r Row) string { return r.Reads.word(result.UnitSeconds, lang, st) })
+	add(i18n.T("sustainable throughput"), true, func(r Row) string { return r.Healthy.word(result.UnitRate, lang, st) })
+	add(i18n.T("with a broker down"), true, func(r Row) string { return r.BrokerDown.word(result.UnitRate, lang, st) })
+	return grid
+}
+
+// word returns the text of a cell. It can break only before the former value and within the note.
+func (f Figure) word(unit result.Unit, lang string, st style) string {
+	text := layout.Keep(st.signs[f.Mark] + wordValue(f.Value, unit).In(lang))
+	if f.Was != nil {
+		text = cmp.Or(text, "-") + " " + layout.Keep(i18n.Sprintf(lang, "(was %s)", wordValue(f.Was, unit)))
+	}
+	if text != "" && !f.Note.IsZero() {
+		text += "\n"
+	}
+	return text + st.escape(f.Note.In(lang))
+}
+
+func wordValue(value *result.Number, unit result.Unit) i18n.Text {
+	switch {
+	case value == nil:
+		return i18n.Text{}
+	case value.IsNever():
+		return i18n.T("until repair")
+	case unit == result.UnitRate:
+		return Quantity(*value, unit, 3)
+	}
+	return Quantity(*value, unit, 2)
+}
