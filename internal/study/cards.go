@@ -21,7 +21,6 @@ import (
 	"golang.org/x/text/width"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/study/course"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -81,19 +80,19 @@ var cards = sync.OnceValue(func() []*Card {
 // Covers reports whether the card is about the broker. Every card covers "".
 func (c *Card) Covers(broker string) bool { return broker == "" || slices.Contains(c.brokers, broker) }
 
-// Paragraphs returns the answer: the direct answer with its mechanism, what applies to each broker or only to the given
-// one, what to do in practice, and what the run showed.
-func (c *Card) Paragraphs(broker string) []result.Text {
+// Paragraphs returns the answer: the direct answer with its mechanism, what applies to each broker or only to the chosen
+// ones, what to do in practice, and what the run showed.
+func (c *Card) Paragraphs(brokers ...string) []result.Text {
 	out := []result.Text{c.fields.text("answer")}
 	for _, b := range Brokers {
-		if t := c.fields.text(b); t.En != "" && (broker == "" || broker == b) {
+		if t := c.fields.text(b); t.En != "" && isChosen(b, brokers) {
 			out = append(out, i18n.Textf("In %s: %s", brokerNames[b], t))
 		}
 	}
 	if t := c.fields.text("practice"); t.En != "" {
 		out = append(out, i18n.Textf("In practice: %s", t))
 	}
-	if t := c.Shown(); t.En != "" && !namesOnlyOthers(t.En, broker) {
+	if t := c.Shown(); t.En != "" && !c.quotesOnlyOthers(brokers) {
 		out = append(out, i18n.Textf("In the simulation: %s", t))
 	}
 	return out
@@ -101,12 +100,6 @@ func (c *Card) Paragraphs(broker string) []result.Text {
 
 // HasParagraphOn reports whether the card has a paragraph on this broker alone, which then is the second of Paragraphs(broker).
 func (c *Card) HasParagraphOn(broker string) bool { return c.fields.value(broker) != "" }
-
-// namesOnlyOthers reports whether a text names a broker, but not the given one.
-func namesOnlyOthers(text, broker string) bool {
-	named := func(b string) bool { return strings.Contains(text, brokerNames[b]) }
-	return broker != "" && !named(broker) && slices.ContainsFunc(Brokers, named)
-}
 
 // Shown returns what the card's scenario showed, with the figures of the run.
 func (c *Card) Shown() result.Text {
@@ -136,10 +129,8 @@ func (c *Card) Notes(broker string) []result.Text {
 		out = append(out, i18n.Textf("Follow-up (%s): %s %s", next.ID, next.Text, next.Summary()))
 	}
 	var releases []string
-	for _, b := range c.brokers {
-		if broker == "" || broker == b {
-			releases = append(releases, versions[b])
-		}
+	for _, b := range c.BrokersAmong(broker) {
+		releases = append(releases, versions[b])
 	}
 	out = append(out, i18n.Textf("Applies to: %s", cmp.Or(c.fields.value("versions"), strings.Join(releases, ", "))))
 	out = append(out, c.commands(broker)...)
@@ -157,13 +148,13 @@ func (c *Card) Notes(broker string) []result.Text {
 // the subject, and the card's own command.
 func (c *Card) commands(broker string) []result.Text {
 	var out []result.Text
-	runs := c.Scenario != "" && !namesOnlyOthers(c.fields.value("shown"), broker)
+	runs := c.Run(broker).Scenario != ""
 	if runs {
 		out = append(out, runIt(c.Scenario))
 	}
-	if l := course.ForCard(c.ID); l != nil {
+	if l, _ := c.Lesson(broker); l != nil {
 		out = append(out, i18n.Textf("Watch the lesson: mqsim play %d (%s)", l.Number, l.Title))
-	} else if runs && c.Drawn() != "" {
+	} else if runs && c.Drawn() != "" && !c.sharesScenario(broker) {
 		out = append(out, i18n.Textf("Watch it: mqsim play %s", c.Scenario))
 	}
 	if own := c.fields.value("command"); own != "" { // indented, so that it is not wrapped

@@ -83,7 +83,8 @@ func TestChoicesAreBalanced(t *testing.T) {
 
 func TestCardsSayWhereToWatch(t *testing.T) {
 	assert.Contains(t, Lookup("K18").Footer("").En, "mqsim play 2 ")
-	assert.Contains(t, Lookup("K50").Footer("").En, "mqsim play backlog")
+	assert.Contains(t, Lookup("K59").Footer("").En, "mqsim play hot-partition")
+	assert.NotContains(t, Lookup("M28").Footer("kafka").En, "mqsim play", "the page would open RocketMQ's clusters")
 	assert.NotContains(t, Lookup("B21").Footer("").En, "mqsim play", "the diagram draws no delay")
 	assert.Contains(t, Lookup("M27").Footer("").En, "mqsim bench -q send")
 	assert.NotContains(t, Lookup("M33").Footer("kafka").En, "mqsim play", "the scenario is RabbitMQ's")

@@ -1,7 +1,11 @@
 package study
 
 import (
+	"slices"
+	"strings"
+
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -34,6 +38,9 @@ type Claim struct {
 	Note    result.Text // the condition, the version, or what is true instead; it completes Line
 	Shown   Evidence
 	Lesson  string // the number of the lesson on its subject; "" if the course has none
+	// correction is a true sentence on the same fact and with the same evidence, and reason its note. Most claims of study notes
+	// are false, so practice asks some of them in this form.
+	correction, reason result.Text
 }
 
 // Evidence names an expectation of the library, which holds for every seed that is tried; or, in Refused, a
@@ -50,10 +57,21 @@ func Claims() []Claim {
 		out = append(out, Claim{
 			Model: r.value("broker"), Text: r.text("claim"), Verdict: Verdict(r.value("verdict")), Note: r.text("note"),
 			Shown:  Evidence{r.value("scenario"), r.value("system"), r.value("check"), r.value("refused")},
-			Lesson: r.value("lesson"),
+			Lesson: r.value("lesson"), correction: r.text("correction"), reason: r.text("reason"),
 		})
 	}
 	return out
+}
+
+// Systems returns the systems whose run shows the verdict: that of the expectation, and any with which it compares.
+func (c *Claim) Systems() []string {
+	if c.Shown.System == "" { // the evidence is a rejected setting, or no run shows the claim
+		return nil
+	}
+	compared := slices.DeleteFunc(systemsOf(c.Shown.Scenario, []string{c.Model}), func(name string) bool {
+		return !strings.Contains(c.Shown.Check, " "+name+".")
+	})
+	return sliceutil.AppendNew([]string{c.Shown.System}, compared...)
 }
 
 // Line returns the verdict with its condition, version or correction, in whole sentences.

@@ -37,7 +37,7 @@ func termIn(sentence string) *Term {
 	brokers := BrokersIn(sentence)
 	for _, singular := range []string{name, strings.TrimSuffix(name, "s"), strings.TrimSuffix(name, "es")} {
 		for _, t := range Terms() {
-			if t.isWritten(singular) && (len(brokers) == 0 || slices.ContainsFunc(brokers, t.appliesTo)) {
+			if t.isWritten(singular) && t.appliesTo(brokers) {
 				return t
 			}
 		}
@@ -49,10 +49,12 @@ func (t *Term) isWritten(name string) bool {
 	return slices.ContainsFunc(t.Forms, func(form string) bool { return strings.EqualFold(width.Fold.String(form), name) })
 }
 
-// appliesTo reports whether the term is the broker's own, or that of no single broker.
-func (t *Term) appliesTo(broker string) bool {
-	own := strings.ToLower(t.section)
-	return own == broker || !slices.Contains(Brokers, own)
+// appliesTo reports whether the term has its meaning in a question that names these brokers, or none.
+func (t *Term) appliesTo(brokers []string) bool {
+	if len(brokers) == 0 {
+		return true
+	}
+	return t.Broker == "" || slices.Contains(brokers, t.Broker)
 }
 
 // define returns the matches for a question about a term. An answer of the search stays only if the card is known to be about

@@ -2,6 +2,7 @@ package study
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 
@@ -16,8 +17,15 @@ type Term struct {
 	Meaning result.Text `json:"meaning"`
 	// Forms are the ways to write it in both languages, without regular plurals.
 	Forms []string `json:"forms"`
-	// Everyday says that texts mostly use the word in its ordinary sense, so the page does not mark it.
-	Everyday bool `json:"everyday,omitempty"`
+	// Everyday are the forms that texts often use in another sense, which nothing around them gives away. The page does not mark them.
+	Everyday []string `json:"everyday,omitempty"`
+	// Ambiguous are words with several meanings. They have this one in a sentence that matches If and not Unless. Both are regular
+	// expressions that ignore case, and see the sentence together with the broker that its text is about.
+	Ambiguous []string `json:"ambiguous,omitempty"`
+	If        string   `json:"if,omitempty"`
+	Unless    string   `json:"unless,omitempty"`
+	// Broker is the one whose term this is, or "".
+	Broker string `json:"broker,omitempty"`
 	// section is a broker's name, "General" or "mqsim".
 	section string
 	// card is the ID of the question that says more, or "".
@@ -36,15 +44,29 @@ var terms = sync.OnceValue(func() []*Term {
 			continue
 		}
 
-		t := &Term{Name: r.text("term"), Meaning: r.text("meaning"), Everyday: r.value("everyday") != "", section: section, card: r.value("question")}
-		separates := func(c rune) bool { return strings.ContainsRune(",()|\uff0c", c) } // the last is the Chinese comma
-		for form := range strings.FieldsFuncSeq(t.Name.En+"|"+t.Name.Zh+"|"+r.value("also"), separates) {
-			t.Forms = sliceutil.AppendNew(t.Forms, strings.TrimSpace(form))
+		t := &Term{
+			Name: r.text("term"), Meaning: r.text("meaning"), section: section, card: r.value("question"),
+			Everyday: splitForms(r.value("everyday")), Ambiguous: splitForms(r.value("ambiguous")), If: r.value("if"), Unless: r.value("unless"),
+		}
+		t.Forms = splitForms(t.Name.En + "|" + t.Name.Zh + "|" + r.value("also"))
+		if r.value("everyday") == "yes" {
+			t.Everyday = t.Forms
+		}
+		if broker := strings.ToLower(section); slices.Contains(Brokers, broker) {
+			t.Broker = broker
 		}
 		out = append(out, t)
 	}
 	return out
 })
+
+func splitForms(list string) (forms []string) {
+	separates := func(c rune) bool { return strings.ContainsRune(",()|\uff0c", c) } // the last is the Chinese comma
+	for form := range strings.FieldsFuncSeq(list, separates) {
+		forms = sliceutil.AppendNew(forms, strings.TrimSpace(form))
+	}
+	return forms
+}
 
 // Line returns the term with its meaning. The Chinese has the English name too, because settings and logs use that.
 func (t *Term) Line() result.Text {

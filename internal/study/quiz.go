@@ -20,15 +20,16 @@ type Prediction struct {
 	Systems, Metrics []string
 }
 
-// Prediction returns the card's prediction, unless it has none or its setup is about other brokers than the given one.
-func (c *Card) Prediction(broker string) (p Prediction, ok bool) {
+// Prediction returns the card's prediction, unless it has none or its setup is about other brokers than the chosen ones.
+func (c *Card) Prediction(brokers ...string) (p Prediction, ok bool) {
 	p.Text = c.fields.text("predict")
-	if p.Text.En == "" || namesOnlyOthers(p.Text.En, broker) {
-		return p, false
-	}
 	for _, m := range figureName.FindAllStringSubmatch(c.fields.value("check"), -1) {
 		p.Systems, p.Metrics = sliceutil.AppendNew(p.Systems, m[2]), sliceutil.AppendNew(p.Metrics, m[3])
 	}
+	if p.Text.En == "" || len(c.chosenSystems(c.Scenario, p.Systems, brokers)) == 0 {
+		return Prediction{}, false
+	}
+
 	p.System = p.Systems[0]
 	choices := c.fields.text("choices")
 	zh := strings.Split(choices.Zh, " | ")
@@ -70,7 +71,7 @@ func Quiz(broker string) []QuizItem {
 	}
 	for _, c := range Claims() {
 		if broker == "" || c.Model == broker {
-			out = append(out, c.Quiz())
+			out = append(out, c.Practice())
 		}
 	}
 	return out
@@ -78,6 +79,17 @@ func Quiz(broker string) []QuizItem {
 
 // ID returns the claim's key in a learner's saved progress.
 func (c *Claim) ID() string { return "claim " + c.Text.En }
+
+// Practice returns the question that rounds and quizzes ask about the claim. It has the claim's ID, also if it asks the correction.
+func (c *Claim) Practice() QuizItem {
+	if c.correction.En == "" {
+		return c.Quiz()
+	}
+	corrected := Claim{Model: c.Model, Text: c.correction, Verdict: Holds, Note: c.reason}
+	item := corrected.Quiz()
+	item.ID = c.ID()
+	return item
+}
 
 // Quiz returns the claim as a true-or-false question.
 func (c *Claim) Quiz() QuizItem {

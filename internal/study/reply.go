@@ -50,6 +50,18 @@ func ReplyTo(question string) (r Reply) {
 	return r
 }
 
+// About returns a question as a user means it who has chosen a broker, or none (""), and the broker to which the answers keep.
+// A broker or a card that the question names outranks the choice.
+func About(question, chosen string) (meant, broker string) {
+	if c := Named(question); c != nil && c.Covers(chosen) {
+		return question, chosen
+	}
+	if chosen == "" || len(BrokersIn(question)) > 0 || Named(question) != nil {
+		return question, OnlyBrokerIn(question)
+	}
+	return chosen + " " + question, chosen
+}
+
 // OnlyBrokerIn returns the broker that a question names, or "" if it names none or several.
 func OnlyBrokerIn(question string) string {
 	if brokers := BrokersIn(question); len(brokers) == 1 {

@@ -24,12 +24,12 @@ export class HttpEngine {
     return this.answer('catalogue');
   }
 
-  cards() {
-    return this.answer('cards');
+  cards(broker = '') {
+    return this.answer('cards?' + new URLSearchParams({broker}));
   }
 
-  /** @type {(question: string) => Promise<any>} */
-  explain = question => this.answer('explain?' + new URLSearchParams({q: question}));
+  /** @type {(question: string, broker: string) => Promise<any>} */
+  explain = (question, broker) => this.answer('explain?' + new URLSearchParams({q: question, broker}));
 
   /** @type {(request: object) => Promise<any>} */
   practise = request => this.post('practice', request);

@@ -100,12 +100,12 @@ export class WasmEngine {
     return (await this.stored('catalogue.json').catch(() => null)) || this.runner.call('catalogue');
   }
 
-  cards() {
-    return this.stored('cards.json');
+  cards(broker = '') {
+    return this.stored(broker ? `cards-${broker}.json` : 'cards.json');
   }
 
-  /** @type {(question: string) => Promise<any>} */
-  explain = question => this.runner.call('explain', question);
+  /** @type {(question: string, broker: string) => Promise<any>} */
+  explain = (question, broker) => this.runner.call('explain', {question, broker});
 
   /**
    * Continues a round. The first question of a new learner is stored, so it does not wait for the engine.

@@ -146,13 +146,11 @@ function clusterTitle(run) {
 /**
  * Shows the picture of a lesson that decides one of its questions, with its sentence.
  * @param {HTMLElement} figure
- * @param {string} card the ID of the question
+ * @param {number} index that of the stop
  * @param {any} answer what the engine says about the lesson
  */
-export function showDecidingPicture(figure, card, {lesson, results}) {
-  /** @type {any[]} */
-  const stops = lesson.stops;
-  const stop = stops.find(s => s.cards?.includes(card)) || stops.find(s => s.decides) || stops.at(-1);
+export function showDecidingPicture(figure, index, {lesson, results}) {
+  const stop = lesson.stops[index];
   const caption = make('figcaption', {textContent: local(stop.text)});
   if (stop.show) {
     figure.replaceChildren(caption, ...EXHIBITS[stop.show](lesson));

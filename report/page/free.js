@@ -113,6 +113,7 @@ function buildFree() {
   document.body.classList.add('at-free');
   markSection('');
   document.title = say(smallClusterOf(run.request).title) + ' · mqsim';
+  $('free').dataset.brokers = smallClusterOf(run.request).system;
   $('clusters').hidden = true;
   buttonOf('undo').disabled = !page.steps.canUndo;
   buttonOf('redo').disabled = !page.steps.canRedo;
@@ -182,7 +183,7 @@ function offerActions(host, anchor) {
   menu.open(anchor, offers.length ? `${host} · ${view.clock.textContent}` : none, () => {
     for (const offer of offers) menu.item(offer.name, actionTitle(offer.name), effectOf(offer.name), () => act(offer), {action: offer.name});
     if (!offers.length) menu.item('back', say('Start again'), '', startAgain);
-    menu.el.append(listTerms(view.findCard(host).innerText)); // a tap on a term of the card leads here
+    menu.el.append(listTerms(view.findCard(host))); // a tap on a term of the card leads here
   });
 }
 

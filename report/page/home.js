@@ -129,7 +129,7 @@ async function showResults(results, tab, query) {
     results.replaceChildren(...found, make('p', {textContent: say('Loading')}));
     if (query) await new Promise(done => setTimeout(done, SEARCH_DELAY));
     if (mine !== home.searches) return;
-    const listing = query ? searchResults(query, fits, found.length > 0) : loadQuestions().then(all => groupBySubject(all.filter(isWanted)));
+    const listing = query ? searchResults(query, fits, found.length > 0) : loadQuestions(home.broker).then(groupBySubject);
     const questions = await listing.catch(e => [make('p', {textContent: say('The engine is not responding: %s', e.message)})]);
     if (mine !== home.searches) return;
     if (questions.length && tab !== '#questions') found.push(make('h2', {textContent: say('Interview questions')}));
@@ -173,9 +173,6 @@ function scenarioList(fits) {
   return [chapters[0] || [], section(say('Start with a healthy cluster'), free), ...chapters.slice(1)].flat();
 }
 
-/** @type {(q: Card) => boolean} */
-const isWanted = q => !home.broker || !q.brokers || q.brokers.includes(home.broker);
-
 /**
  * Returns the answer of mqsim explain, and after it the other questions that contain the query's words.
  * @param {string} query
@@ -183,13 +180,13 @@ const isWanted = q => !home.broker || !q.brokers || q.brokers.includes(home.brok
  * @param {boolean} foundOthers the query has found lessons or scenarios, so it need not be a question
  */
 async function searchResults(query, fits, foundOthers) {
-  const all = await loadQuestions();
+  const all = await loadQuestions(home.broker);
   const named = all.find(q => q.id === query); // as in a link, which need not wait for the engine
   /** @type {{answers?: Card[], closest?: Card[], related?: Card[]}} */
-  const {answers = [], closest = [], related = []} = named ? {answers: [named]} : await page.engine.explain(query.slice(0, MAX_QUERY));
+  const {answers = [], closest = [], related = []} = named ? {answers: [named]} : await page.engine.explain(query.slice(0, MAX_QUERY), home.broker);
 
   const told = new Set([...answers, ...closest, ...related].map(q => q.id));
-  const others = [...related, ...all.filter(q => !told.has(q.id) && fits(q.id, q.text))].filter(isWanted);
+  const others = [...related, ...all.filter(q => !told.has(q.id) && fits(q.id, q.text))];
   const rows = others.map(q => questionRow(q, false));
   /** @type {(text: string) => HTMLElement} */
   const note = textContent => make('p', {className: 'note', role: 'status', textContent});
@@ -248,6 +245,7 @@ function questionRow(q, open, seen = studied()) {
   const title = make('summary', {}, make('small', {textContent: label}), local(q.asked?.[0].question || q.text));
   const el = make('details', {className: seen.has(q.id) ? 'question studied' : 'question', open}, title);
   el.dataset.name = q.id;
+  el.dataset.brokers = q.brokers?.join(' ') ?? '';
   el.ontoggle = () => {
     if (!el.isConnected || el.childElementCount > 1) return;
     el.append(...answerOf(q));

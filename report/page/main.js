@@ -1,7 +1,7 @@
 // main.js: the page. It asks the engine, puts clusters side by side on one clock, and turns clicks into requests.
 import {say, msg, setLanguage, languageNow, otherLanguage, systemTitle} from './words.js';
 import {page, $, make, buttonOf, theDialog, shown, tell, markSection} from './page.js';
-import {scenarioNow, systemsOf, pickSystems} from './clusters.js';
+import {scenarioNow, systemsOf} from './clusters.js';
 import {withoutEdit, linkOf, requestOf} from './edits.js';
 import {SECTIONS, showHome, refreshHome} from './home.js';
 import {loadProgress, preference, setPreference, showUnsaved} from './progress.js';
@@ -81,13 +81,11 @@ function navigate(hash, go) {
 
 /**
  * @param {string} name a scenario of the catalogue
- * @param {string[]} [needed] those of its systems that have to be shown
+ * @param {string[]} [systems] those to show; without them, the page chooses
  * @param {boolean} [go] as for route
  */
-async function openScenario(name, needed = [], go) {
-  const {systems = [], featured = []} = page.catalogue.scenarios.find(s => s.name === name) || {};
-  const visible = needed.every(system => pickSystems(systems, featured).some(s => s.name === system));
-  await navigate('#' + (await linkOf({v: 1, scenario: name, systems: visible ? undefined : needed, edits: []})), go);
+async function openScenario(name, systems, go) {
+  await navigate('#' + (await linkOf({v: 1, scenario: name, systems, edits: []})), go);
 }
 
 function label() {

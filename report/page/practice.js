@@ -76,6 +76,7 @@ function drawPractice() {
   const {card} = practice.step;
   const turn = make('section', {className: 'turn'}, ...(card ? drawItem(card) : drawRoundEnd()));
   turn.addEventListener('click', e => e.detail > 1 && e.stopPropagation(), true); // a double tap would press the button that has just appeared
+  turn.dataset.brokers = card?.brokers.join(' ') ?? '';
   practice.el.replaceChildren(drawBrokers(), turn);
   markTerms(turn);
   /** @type {HTMLElement} */ (turn.querySelector('.spoken') || turn.querySelector('h2')).focus({preventScroll: true});

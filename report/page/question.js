@@ -26,6 +26,7 @@ import {verdictOn} from './sentences.js';
  * @property {string[]} [systems]
  * @property {string[]} [sources]
  * @property {string} [lesson]
+ * @property {number} picture the index of a stop of the lesson
  * @property {any} [prediction]
  */
 
@@ -34,16 +35,17 @@ export const BROKERS = ['kafka', 'rocketmq', 'rabbitmq'];
 /** @type {Map<string, Promise<any>>} the engine's answers by lesson, which several questions share */
 const lessonRuns = new Map();
 
-/** @type {Promise<Card[]> | null} */
-let allQuestions = null;
+/** @type {Map<string, Promise<Card[]>>} by broker */
+const questionLists = new Map();
 
-/** Returns all questions. They are too large for the first picture, so they are fetched on first use, and again after a failure. */
-export function loadQuestions() {
-  allQuestions ??= page.engine.cards().catch((/** @type {Error} */ e) => {
-    allQuestions = null;
+/** Returns the questions about a broker, or all. They are too large for the first picture, so they are fetched on first use, and again after a failure. */
+export function loadQuestions(broker = '') {
+  const forget = (/** @type {Error} */ e) => {
+    questionLists.delete(broker);
     throw e;
-  });
-  return allQuestions;
+  };
+  if (!questionLists.has(broker)) questionLists.set(broker, page.engine.cards(broker).catch(forget));
+  return questionLists.get(broker);
 }
 
 /** @type {(id: string) => Promise<any>} Returns a question; undefined if it cannot be loaded, because the page that quotes it works without. */
@@ -102,7 +104,7 @@ export function lessonFigure(q) {
   const fill = async () => {
     try {
       const answer = await runLesson(q.lesson);
-      showDecidingPicture(figure, q.id, answer);
+      showDecidingPicture(figure, q.picture, answer);
       figure.after(make('details', {}, make('summary', {textContent: say('In an interview')}), make('p', {textContent: local(answer.lesson.interview)})));
     } catch (e) {
       lessonRuns.delete(q.lesson);

@@ -2,9 +2,9 @@
 import {say, local, languageNow} from './words.js';
 import {page, make} from './page.js';
 import {menu} from './menu.js';
+import {indexTerms, findTerms} from './glossary.js';
 
-/** @typedef {{name: {en: string, zh: string}, meaning: {en: string, zh: string}, forms: string[], everyday?: boolean}} Term */
-/** @typedef {{pattern: RegExp, byForm: Map<string, Term>}} Glossary The keys are in lower case. */
+/** @import {Glossary, Term} from './glossary.js' */
 
 /** Text in these elements is not marked: a tap on it already does something, or it is no prose. */
 const UNMARKED = 'a, button, summary, label, code, pre, svg, table, .sources, .term, .picture';
@@ -16,21 +16,6 @@ let glossary = null;
 
 /** @type {Promise<void> | null} */
 let glossaryRequest = null;
-
-/**
- * Prepares the search for terms. A Latin form counts only as a word of its own, and so not in broker-1 or producer.acks.
- * @param {Term[]} terms
- * @returns {Glossary}
- */
-function indexTerms(terms) {
-  const byForm = new Map(terms.flatMap(term => (term.everyday ? [] : term.forms.map(form => [form.toLowerCase(), term]))));
-  const forms = [...byForm.keys()].sort((a, b) => b.length - a.length);
-
-  const oneOf = (/** @type {string[]} */ some) => some.map(form => form.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')).join('|');
-  const isLatin = (/** @type {string} */ form) => /^[ -~]+$/.test(form);
-  const latin = `(?<!\\w|\\w[./-])(${oneOf(forms.filter(isLatin))})(?:e?s)?(?!\\w|[./-]\\w)`;
-  return {pattern: new RegExp(`(${oneOf(forms.filter(form => !isLatin(form)))})|${latin}`, 'gi'), byForm};
-}
 
 /** Fetches the glossary, which the first picture does not wait for. After a failure the texts stay plain, and the next one tries again. */
 async function loadGlossary() {
@@ -53,6 +38,7 @@ function showLine(term, tapped) {
   const {left, top, bottom} = (anchor.isConnected ? anchor : tapped).getBoundingClientRect();
 
   const meaning = make('p', {className: 'meaning', tabIndex: -1, textContent: local(term.meaning)});
+  meaning.dataset.brokers = term.broker ?? '';
   wrapTerms(meaning, [term]);
   const names = new Set(languageNow() === 'zh' ? [term.name.zh, term.name.en] : [term.name.en]);
   menu.open(anchor, [...names].join(' · '), () => {
@@ -85,20 +71,8 @@ function drawTerm(term, textContent) {
   return el;
 }
 
-/**
- * Returns the first use of each term in a text, and adds the terms to those that have been seen.
- * @param {string} text
- * @param {Set<string>} seen English names
- * @returns {{term: Term, written: string, index: number}[]}
- */
-function findTerms(text, seen) {
-  return [...text.matchAll(glossary.pattern)].flatMap(({0: written, 1: chinese, 2: latin, index}) => {
-    const term = glossary.byForm.get((chinese ?? latin).toLowerCase());
-    if (seen.has(term.name.en)) return [];
-    seen.add(term.name.en);
-    return [{term, written, index}];
-  });
-}
+/** @type {(element: Element) => string[]} Returns the brokers that an element's text is about, as the nearest data-brokers says. */
+const brokersAround = element => element.closest('[data-brokers]')?.getAttribute('data-brokers').split(' ') ?? [];
 
 /**
  * @param {Element} element
@@ -113,7 +87,7 @@ function wrapTerms(element, known) {
   for (const text of texts.filter(t => !t.parentElement.closest(UNMARKED))) {
     const marked = document.createElement('term-text'); // the text stays one item of a flex or grid layout
     let end = 0;
-    for (const {term, written, index} of findTerms(text.data, seen)) {
+    for (const {term, written, index} of findTerms(glossary, text.data, brokersAround(text.parentElement), seen)) {
       marked.append(text.data.slice(end, index), drawTerm(term, written));
       end = index + written.length;
     }
@@ -123,17 +97,19 @@ function wrapTerms(element, known) {
 }
 
 /**
- * Returns a line with the terms of a text that cannot be marked itself; nothing if it has none.
- * @param {string} text
+ * Returns a line with the terms of an element that cannot be marked itself; nothing if it has none.
+ * @param {HTMLElement} element
  */
-export function listTerms(text) {
-  const marks = glossary ? findTerms(text, new Set()).map(({term, written}) => drawTerm(term, written)) : [];
+export function listTerms(element) {
+  const found = glossary ? findTerms(glossary, element.innerText, brokersAround(element), new Set()) : [];
+  const marks = found.map(({term, written}) => drawTerm(term, written));
   return marks.length ? make('p', {className: 'terms'}, say('Look up:'), ...marks) : '';
 }
 
 /**
  * Marks the first use of each term in an element, so that a tap, Enter or the space bar shows its line. The element's text stays
- * as it is. Call it again after that has changed. The first call marks once the glossary has arrived; a saved report has none.
+ * as it is. The attribute data-brokers, on it or around it, says which brokers it is about.
+ * Call it again after that has changed. The first call marks once the glossary has arrived; a saved report has none.
  * @param {Element} element
  */
 export function markTerms(element) {

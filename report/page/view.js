@@ -153,8 +153,9 @@ export function arrange(fresh = false) {
   const runs = page.runs.filter(r => names.includes(r.name));
   const lesson = lessonNow();
   const resolved = page.answer?.lesson;
-  if (lesson) runs.sort((a, b) => names.indexOf(a.name) - names.indexOf(b.name));
+  runs.sort((a, b) => names.indexOf(a.name) - names.indexOf(b.name));
   document.body.classList.toggle('in-lesson', !!resolved);
+  $('say').parentElement.dataset.brokers = runs.map(r => r.model).join(' ');
   const focused = document.activeElement;
   const system = $('rooms').contains(focused) && focused.closest('.room').getAttribute('data-system');
   page.beats = resolved ? lessonBeats(resolved, runs) : beatsOf(runs);

@@ -17,6 +17,7 @@ import (
 
 func (a *app) explainCommand() *cobra.Command {
 	var markdown bool
+	var broker string
 	c := &cobra.Command{
 		Use:     "explain WORD or QUESTION",
 		Short:   a.say("answer an interview question, or explain a metric, fault or setting"),
@@ -36,18 +37,23 @@ func (a *app) explainCommand() *cobra.Command {
 				_, _ = fmt.Fprint(a.out, reference())
 				return nil
 			}
+			broker = strings.ToLower(broker)
+			if err := checkBroker(broker); err != nil {
+				return err
+			}
 			if len(args) == 0 {
 				args = []string{"questions"}
 			}
-			return a.explain(strings.Join(args, " "))
+			return a.explain(strings.Join(args, " "), broker)
 		},
 	}
 	c.Flags().BoolVar(&markdown, "markdown", false, a.say("print the full glossary as Markdown"))
+	c.Flags().StringVar(&broker, "broker", "", a.say("only the questions about `BROKER`: kafka, rocketmq or rabbitmq"))
 	return c
 }
 
 // explain looks for a word of the scenario language first, however its parts are joined. Anything else is a question.
-func (a *app) explain(word string) error {
+func (a *app) explain(word, chosen string) error {
 	lang := a.lang.value
 	if search.Chinese(word) && !a.langSet {
 		lang = "zh" // the answer is in the language of the question
@@ -55,25 +61,48 @@ func (a *app) explain(word string) error {
 	if c := study.Named(word); c != nil && !isSentence(word) {
 		word = c.ID
 	}
+	if text := brokerText(word, chosen, lang); text != "" {
+		a.prose("", text)
+		return nil
+	}
 	text, hint, ok := a.Explain(word, lang)
 	if !ok && isSentence(word) && joined.Replace(strings.ToLower(word)) == joined.Replace(strings.ToLower(hint)) {
 		text, _, ok = a.Explain(hint, lang)
 	}
 	if !ok {
-		return a.explainQuestion(word, hint, lang)
+		return a.explainQuestion(word, chosen, hint, lang)
 	}
-	if c := study.AskedAs(word); c != nil { // "rebalance" is both an operation and an interview subject
-		text = cardText(c, "", lang, nil, nil) + "\n\n" + text
+	if c := study.AskedAs(word); c != nil && c.Covers(chosen) { // "rebalance" is both an operation and an interview subject
+		text = cardText(c, chosen, lang, nil, nil) + "\n\n" + text
 	}
 	a.prose("", text)
 	return nil
 }
 
+// brokerText returns the list of questions, or the card with an ID, as far as it concerns a chosen broker. Otherwise it returns "".
+func brokerText(word, broker, lang string) string {
+	if broker == "" {
+		return ""
+	}
+	if c := study.Lookup(word); c != nil && c.Covers(broker) {
+		return cardText(c, broker, lang, nil, c.FollowUps(broker))
+	}
+
+	var lines []string
+	if word == "questions" {
+		for _, c := range study.Path(broker) {
+			lines = append(lines, c.ID+": "+c.Text.In(lang))
+		}
+	}
+	return strings.Join(lines, "\n")
+}
+
 func isSentence(text string) bool { return strings.Contains(text, " ") || search.Chinese(text) }
 
 // explainQuestion answers a question, or offers the nearest cards. The hint is the nearest word of the scenario language.
-func (a *app) explainQuestion(question, hint, lang string) error {
-	reply := study.ReplyTo(question)
+func (a *app) explainQuestion(question, chosen, hint, lang string) error {
+	meant, broker := study.About(question, chosen)
+	reply := study.ReplyTo(meant)
 	sure, likely := len(reply.Answers) > 0, len(reply.Closest) > 0
 	isSubject := func(f study.Found) bool { return study.Asked(f.ID, hint) || strings.HasPrefix(f.ID, "term ") }
 	subject := slices.ContainsFunc(slices.Concat(reply.Answers, reply.Closest, reply.Related), isSubject)
@@ -84,11 +113,11 @@ func (a *app) explainQuestion(question, hint, lang string) error {
 	case hint != "" && !isSentence(question) && ((!sure && !likely) || (!subject && study.Misspelt(question))):
 		return usage("unknown term %q (did you mean %s?)", question, hint)
 	case sure:
-		a.answers(reply.Answers, question, lang)
+		a.answers(reply.Answers, meant, broker, lang)
 		a.nearest("Related (mqsim explain ID):", reply.Related, lang)
 	case likely:
 		a.prose("", i18n.Sprintf(lang, "mqsim is not sure which question you mean. These are the closest; 'mqsim explain ID' gives the full answer."))
-		a.offerCards(reply.Closest, question, lang)
+		a.offerCards(reply.Closest, meant, lang)
 	case isSentence(question):
 		a.prose("", i18n.Sprintf(lang, "mqsim has no answer to this question. 'mqsim explain questions' lists what it covers."))
 		a.nearest("The closest matches are:", reply.Related, lang)
@@ -120,24 +149,24 @@ func (a *app) offerCards(closest []study.Found, question, lang string) {
 }
 
 // answers prints the entries that answer the question.
-func (a *app) answers(entries []study.Found, question, lang string) {
+func (a *app) answers(entries []study.Found, question, broker, lang string) {
 	for i, f := range entries {
 		if i > 0 {
 			_, _ = fmt.Fprintln(a.out)
 		}
-		a.prose("", entryText(f, question, lang))
+		a.prose("", entryText(f, question, broker, lang))
 	}
 }
 
-// entryText returns an entry. A card comes with the follow-ups that the question asks for. If the question names one
+// entryText returns an entry. A card comes with the follow-ups that the question asks for. If the question is about one
 // broker, the card leaves out what it says about the others.
-func entryText(f study.Found, question, lang string) string {
+func entryText(f study.Found, question, broker, lang string) string {
 	c := study.Lookup(f.ID)
 	if c == nil {
 		return f.Text(lang)
 	}
 	before, after := c.FollowUpsFor(question)
-	return cardText(c, study.OnlyBrokerIn(question), lang, before, after)
+	return cardText(c, broker, lang, before, after)
 }
 
 // cardText returns a card for one broker, or for all if broker is "", between some of its follow-ups.

@@ -47,9 +47,10 @@ func (a *app) learnCommand() *cobra.Command {
 			if export != "" && len(args) == 1 { // --export anki, without the equals sign
 				export, args = args[0], nil
 			}
+			if err := checkBroker(broker); err != nil {
+				return err
+			}
 			switch {
-			case broker != "" && !slices.Contains(study.Brokers, broker):
-				return usage("--broker must be kafka, rocketmq or rabbitmq, not %q", broker)
 			case quiz < 0 || (quiz > 0 && len(args) > 0):
 				return usage("--quiz requires a positive number of cards and cannot be combined with a question")
 			case export == "markdown":
@@ -77,6 +78,14 @@ func (a *app) learnCommand() *cobra.Command {
 	c.Flags().Lookup("export").NoOptDefVal = "markdown"
 	c.MarkFlagsMutuallyExclusive("quiz", "export")
 	return c
+}
+
+// checkBroker refuses a value of --broker that is neither a broker nor empty.
+func checkBroker(broker string) error {
+	if broker != "" && !slices.Contains(study.Brokers, broker) {
+		return usage("--broker must be kafka, rocketmq or rabbitmq, not %q", broker)
+	}
+	return nil
 }
 
 // brokerArgument returns the broker in lower case and the other arguments: "learn kafka" means "learn --broker kafka".
@@ -171,7 +180,7 @@ func (l *lesson) item(item study.Item, again bool) error {
 	if item.Card != nil {
 		return l.card(item.Card)
 	}
-	_, err := l.quizItem("", item.Claim.Quiz())
+	_, err := l.quizItem("", item.Claim.Practice())
 	return err
 }
 

@@ -54,29 +54,10 @@ var diagramHas = map[string]func(*result.Result) bool{
 	},
 }
 
-// opened returns the systems that a laptop shows of a scenario, as pickSystems in clusters.js chooses them.
-func opened(p Playable) []string {
-	if p.Featured != nil {
-		return p.Featured[:min(sideBySide, len(p.Featured))]
-	}
-	var first, rest []string
-	seen := map[string]bool{}
-	for _, s := range p.Systems {
-		if seen[s.Model] {
-			rest = append(rest, s.Name)
-		} else {
-			first, seen[s.Model] = append(first, s.Name), true
-		}
-	}
-	return append(first, rest...)[:min(sideBySide, len(p.Systems))]
-}
-
 func TestCardsOfferOnlyWhatIsDrawn(t *testing.T) {
 	for _, c := range study.Cards() {
 		if c.Drawn() == "" || course.ForCard(c.ID) != nil {
 			require.NotContains(t, c.Footer("").En, "Watch it:", c.ID)
-		} else {
-			require.Contains(t, c.Footer("").En, "Watch it: mqsim play "+c.Scenario, c.ID)
 		}
 	}
 	for id, lesson := range map[string]int{"M01": 13, "M03": 14, "M04": 15, "R11": 16, "M21": 16, "B15": 17, "R15": 18} {
@@ -89,35 +70,54 @@ func TestCardsOfferOnlyWhatIsDrawn(t *testing.T) {
 	}
 }
 
-// TestWatchedCardsAreDrawn runs the systems that the page opens for a card, until one has the element that shows its subject.
+// watch is a card with the systems that the page opens for it.
+type watch struct {
+	card    *study.Card
+	broker  string
+	systems []string
+}
+
+// TestWatchedCardsAreDrawn runs the systems that the page opens for a card and a broker, until one has the element that shows its subject.
 func TestWatchedCardsAreDrawn(t *testing.T) {
-	cards := map[string][]*study.Card{}
+	watches := map[string][]watch{}
 	for _, c := range study.Cards() {
-		if c.Drawn() != "" {
-			require.Contains(t, slices.Collect(maps.Keys(diagramHas)), c.Drawn(), c.ID)
-			require.NotEmpty(t, c.Scenario, c.ID)
-			cards[c.Scenario] = append(cards[c.Scenario], c)
+		if c.Drawn() == "" {
+			continue
+		}
+		require.Contains(t, diagramHas, c.Drawn(), c.ID)
+		require.NotEmpty(t, c.Scenario, c.ID)
+		for _, broker := range c.BrokersAmong() {
+			if run := c.Run(broker); run.Scenario != "" {
+				watches[run.Scenario] = append(watches[run.Scenario], watch{c, broker, run.Systems})
+			}
 		}
 	}
-	watched := slices.DeleteFunc(slices.Clone(libraryPlayables()), func(p Playable) bool { return cards[p.Name] == nil })
-	for _, p := range testflag.Sample(watched, 15) {
-		t.Run(p.Name, func(t *testing.T) {
-			missing := cards[p.Name]
+	for _, scenario := range testflag.Sample(slices.Sorted(maps.Keys(watches)), 15) {
+		t.Run(scenario, func(t *testing.T) {
+			missing := watches[scenario]
 			for _, preview := range []bool{true, false} { // lag and bottlenecks need the full load
-				for _, system := range opened(p) {
-					if len(missing) == 0 {
-						return
-					}
-					a, err := New().Play(t.Context(), &Request{Scenario: p.Name, Systems: []string{system}, Preview: preview})
-					require.NoError(t, err)
-					f, err := result.Read(p.Name, a.Results)
-					require.NoError(t, err)
-					missing = slices.DeleteFunc(missing, func(c *study.Card) bool { return diagramHas[c.Drawn()](f.Results[0]) })
-				}
+				missing = notDrawn(t, scenario, missing, preview)
 			}
-			for _, c := range missing {
-				t.Errorf("%s offers to watch %s, whose diagram has no %s", c.ID, p.Name, c.Drawn())
+			for _, w := range missing {
+				t.Errorf("%s offers to watch %v for %s, whose diagram has no %s", w.card.ID, w.systems, w.broker, w.card.Drawn())
 			}
 		})
 	}
+}
+
+// notDrawn returns the watches for which no system has the element. It runs each system at most once.
+func notDrawn(t *testing.T, scenario string, watches []watch, preview bool) []watch {
+	runs := map[string]*result.Result{}
+	return slices.DeleteFunc(watches, func(w watch) bool {
+		return slices.ContainsFunc(w.systems, func(system string) bool {
+			if runs[system] == nil {
+				a, err := New().Play(t.Context(), &Request{Scenario: scenario, Systems: []string{system}, Preview: preview})
+				require.NoError(t, err)
+				f, err := result.Read(scenario, a.Results)
+				require.NoError(t, err)
+				runs[system] = f.Results[0]
+			}
+			return diagramHas[w.card.Drawn()](runs[system])
+		})
+	})
 }

@@ -40,7 +40,7 @@ type Prediction struct {
 
 // Questions returns the questions by subject, and within a subject in the order in which to learn them.
 func Questions() (out []Question) {
-	for _, c := range practice.Cards() {
+	for _, c := range practice.Cards("") {
 		out = append(out, Question{
 			ID: c.ID, Text: c.Text, Brokers: c.Brokers, Answer: c.Answer, Subject: c.Subject, Summary: c.Summary,
 			Scenario: c.Scenario, Sources: c.Sources, Drawn: c.Drawn, Lesson: c.Lesson, Prediction: (*Prediction)(c.Prediction),

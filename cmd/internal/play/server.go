@@ -59,9 +59,9 @@ func (s *Server) route(w http.ResponseWriter, r *http.Request) {
 	case "/catalogue":
 		localserver.Reply(w, r, s.engine.Catalogue())
 	case "/cards":
-		localserver.Reply(w, r, practice.Cards())
+		localserver.Reply(w, r, practice.Cards(r.URL.Query().Get("broker")))
 	case "/explain":
-		localserver.Reply(w, r, practice.Explain(r.URL.Query().Get("q")))
+		localserver.Reply(w, r, practice.Explain(r.URL.Query().Get("q"), r.URL.Query().Get("broker")))
 	case "/practice":
 		var request practice.Request
 		if localserver.Read(w, r, maxRequest, &request) {

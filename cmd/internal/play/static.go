@@ -124,8 +124,11 @@ func storeInto(ctx context.Context, files map[string][]byte, engine string) erro
 	e, same := New(), mqsim.Engine() == engine
 	e.OtherSeeds = storedSeeds
 	stored := map[string]any{
-		"cards.json": practice.Cards(), "practice.json": practice.Continue(practice.State{}, practice.Request{}),
+		"cards.json": practice.Cards(""), "practice.json": practice.Continue(practice.State{}, practice.Request{}),
 		"questions.json": Questions(), "catalogue.json": nil,
+	}
+	for _, broker := range study.Brokers {
+		stored["cards-"+broker+".json"] = practice.Cards(broker)
 	}
 	if same {
 		stored["catalogue.json"] = e.Catalogue()

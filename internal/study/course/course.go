@@ -159,6 +159,29 @@ func ForCard(id string) *Lesson {
 	return nil
 }
 
+// PictureFor returns the index of the stop whose picture a card shows, among the stops on some systems: the one that names the card,
+// else the deciding one, else the last.
+func (l *Lesson) PictureFor(card string, systems []string) (stop int, ok bool) {
+	decided := false
+	for i, s := range l.script.Stops {
+		system := s.At.System
+		if v := slices.IndexFunc(l.script.Views, func(v view) bool { return v.Name == s.At.View }); v >= 0 {
+			system = l.script.Views[v].System
+		}
+
+		hasPicture := s.At.View != "" || s.Show != ""
+		switch {
+		case !hasPicture || !slices.Contains(systems, system):
+		case slices.Contains(s.Cards, card):
+			return i, true
+		case !decided:
+			stop, ok = i, true
+			decided = s.Decides
+		}
+	}
+	return stop, ok
+}
+
 // SystemNames returns the systems to run.
 func (l *Lesson) SystemNames() (names []string) {
 	for _, s := range l.Systems {

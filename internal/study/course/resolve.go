@@ -39,10 +39,8 @@ type Stop struct {
 	Since    int              `json:"since"`
 	// Highlight are the IDs of the elements that the text names; see elementID.
 	Highlight []string `json:"highlight"`
-	// Decides says that a lesson with an Opening ends on this picture, and not on its last one. Its questions show it too.
+	// Decides says that a lesson with an Opening ends on this picture, and not on its last one.
 	Decides bool `json:"decides,omitempty"`
-	// Cards are those questions of the lesson that show this picture instead, because it is closer to their subject.
-	Cards []string `json:"cards,omitempty"`
 }
 
 // Show is an illustration of a stop.
@@ -172,7 +170,7 @@ func (r *resolver) stops() (stops []Stop) {
 		}
 		r.setSinceFault(r.results[stop.System], stop.T)
 		stop.Text = r.fill(s.Text)
-		stop.Decides, stop.Cards = s.Decides, s.Cards
+		stop.Decides = s.Decides
 		stops = append(stops, stop)
 	}
 	return stops

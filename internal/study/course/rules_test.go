@@ -101,11 +101,8 @@ func commitsOf(hosts []result.SequenceHost, roles ...string) (commits []commit) 
 // checkCardPictures requires that each question of a lesson gets a picture that can be drawn without the lesson's clusters.
 func checkCardPictures(t *testing.T, r *course.Resolved) {
 	t.Helper()
-	marked := slices.ContainsFunc(r.Stops, func(s course.Stop) bool { return s.Decides })
-	for i, s := range r.Stops {
-		assert.Subset(t, r.Cards, s.Cards)
-		if s.Decides || len(s.Cards) > 0 || (!marked && i == len(r.Stops)-1) {
-			assert.True(t, s.View != "" || s.Show != "", "stop %d has no picture for a question", i+1)
-		}
+	for _, card := range r.Cards {
+		i, ok := r.PictureFor(card, r.SystemNames())
+		assert.True(t, ok && (r.Stops[i].View != "" || r.Stops[i].Show != ""), "%s has no picture", card)
 	}
 }

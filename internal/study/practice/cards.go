@@ -33,8 +33,9 @@ type Card struct {
 	Drawn    bool     `json:"drawn,omitempty"`
 	Systems  []string `json:"systems,omitempty"`
 	Sources  []string `json:"sources,omitempty"`
-	// Lesson is the ID of the lesson that teaches the answer.
+	// Lesson is the ID of the lesson that teaches the answer, and Picture the index of the stop that shows it.
 	Lesson     string      `json:"lesson,omitempty"`
+	Picture    int         `json:"picture"`
 	Prediction *Prediction `json:"prediction,omitempty"`
 }
 
@@ -65,13 +66,13 @@ func NewPrediction(p study.Prediction) *Prediction {
 	return &Prediction{Text: p.Text, Choices: p.Choices, Right: p.Right, System: p.System, Systems: p.Systems}
 }
 
-// Cards returns the questions by subject, and within a subject in the order in which to learn them.
-func Cards() (out []*Card) {
-	path := study.Path("")
+// Cards returns the questions about one broker, or all for "", by subject, and within a subject in the order in which to learn them.
+func Cards(broker string) (out []*Card) {
+	path := study.Path(broker)
 	for subject, ids := range syllabus.Questions {
 		for _, c := range path {
 			if slices.Contains(ids, c.ID) {
-				card := newCard(c, "")
+				card := newCard(c, broker)
 				card.Subject = subject.Text()
 				out = append(out, card)
 			}
@@ -80,21 +81,26 @@ func Cards() (out []*Card) {
 	return out
 }
 
-// newCard returns what a card says about one broker, or about all if broker is "".
-func newCard(c *study.Card, broker string) *Card {
-	card := &Card{
-		ID: c.ID, Text: c.Text, Brokers: slices.DeleteFunc(slices.Clone(study.Brokers), func(b string) bool { return !c.Covers(b) }),
-		Answer: c.Paragraphs(broker), Spoken: 1, Summary: c.Summary(), FollowUps: newFollowUps(c.FollowUps(broker)),
-		Scenario: c.Scenario, Drawn: c.Drawn() != "", Sources: c.Sources,
+// newCard returns what a card says about the chosen brokers. No broker, or "", stands for all.
+func newCard(c *study.Card, brokers ...string) *Card {
+	only := ""
+	if len(brokers) == 1 {
+		only = brokers[0]
 	}
-	if c.HasParagraphOn(broker) {
+	run := c.Run(brokers...)
+	card := &Card{
+		ID: c.ID, Text: c.Text, Brokers: c.BrokersAmong(),
+		Answer: c.Paragraphs(brokers...), Spoken: 1, Summary: c.Summary(), FollowUps: newFollowUps(c.FollowUps(only)),
+		Scenario: run.Scenario, Systems: run.Systems, Drawn: run.Scenario != "" && c.Drawn() != "", Sources: c.Sources,
+	}
+	if c.HasParagraphOn(only) {
 		card.Spoken++
 	}
-	if p, ok := c.Prediction(broker); ok {
-		card.Prediction, card.Systems = NewPrediction(p), p.Systems
+	if p, ok := c.Prediction(brokers...); ok {
+		card.Prediction = NewPrediction(p)
 	}
-	if l := course.ForCard(c.ID); l != nil {
-		card.Lesson = l.ID
+	if l, stop := c.Lesson(brokers...); l != nil {
+		card.Lesson, card.Picture = l.ID, stop
 	}
 	return card
 }
@@ -106,14 +112,14 @@ func newFollowUps(all []study.FollowUp) (out []FollowUp) {
 	return out
 }
 
-func newClaim(c *study.Claim) *Card {
-	quiz := c.Quiz()
+// newClaim returns a question about a claim, with the claim's evidence.
+func newClaim(c *study.Claim, quiz study.QuizItem) *Card {
 	card := &Card{
-		ID: quiz.ID, Text: c.Text, Brokers: []string{c.Model}, Answer: []result.Text{quiz.Why}, Spoken: 1, Summary: quiz.Why,
+		ID: quiz.ID, Text: quiz.Text, Brokers: []string{c.Model}, Answer: []result.Text{quiz.Why}, Spoken: 1, Summary: quiz.Why,
 		Claim: &Claim{Title: quiz.Title, Choices: quiz.Choices, Right: quiz.Right},
 	}
-	if c.Shown.System != "" { // otherwise the evidence is a rejected setting, or no run shows the claim
-		card.Scenario, card.Drawn, card.Systems = c.Shown.Scenario, true, []string{c.Shown.System}
+	if systems := c.Systems(); systems != nil {
+		card.Scenario, card.Drawn, card.Systems = c.Shown.Scenario, true, systems
 	}
 	if l := course.Find(c.Lesson); l != nil {
 		card.Lesson = l.ID

@@ -18,27 +18,28 @@ type Reply struct {
 	Related []*Card `json:"related,omitempty"`
 }
 
-// Explain answers a question in English or Chinese.
-func Explain(question string) Reply {
+// Explain answers a question in English or Chinese, about the chosen broker unless that is "".
+func Explain(question, broker string) Reply {
+	question, broker = study.About(question, broker)
 	found := study.ReplyTo(question)
 	entries := func(list []study.Found) (out []*Card) {
 		for _, f := range list {
-			out = append(out, newEntry(f, question))
+			out = append(out, newEntry(f, question, broker))
 		}
 		return out
 	}
 
 	reply := Reply{Answers: entries(found.Answers), Closest: entries(found.Closest), Related: entries(found.Related)}
 	if found.Claim != nil {
-		reply.Answers = []*Card{newClaim(found.Claim)}
+		reply.Answers = []*Card{newClaim(found.Claim, found.Claim.Quiz())}
 	}
 	return reply
 }
 
 // newEntry returns a card as it answers the question, or an error message, a term or a setting in the form of a card.
-func newEntry(f study.Found, question string) *Card {
+func newEntry(f study.Found, question, broker string) *Card {
 	if c := study.Lookup(f.ID); c != nil {
-		card := newCard(c, study.OnlyBrokerIn(question))
+		card := newCard(c, broker)
 		before, _ := c.FollowUpsFor(question)
 		card.Asked = newFollowUps(before)
 		card.FollowUps = slices.DeleteFunc(card.FollowUps, func(f FollowUp) bool { return slices.Contains(card.Asked, f) })

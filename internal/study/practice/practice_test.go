@@ -134,9 +134,9 @@ func TestEveryItemHasAFollowUpOrARunThatExists(t *testing.T) {
 }
 
 func TestExplainAnswersErrorsAndSettings(t *testing.T) {
-	reply := Explain("org.apache.kafka.common.errors.NotEnoughReplicasException: Messages are rejected")
+	reply := Explain("org.apache.kafka.common.errors.NotEnoughReplicasException: Messages are rejected", "")
 	require.Contains(t, reply.Answers[0].Answer[0].En, "min.insync.replicas")
 
-	reply = Explain("what does replica.fetch.wait.max.ms do?")
+	reply = Explain("what does replica.fetch.wait.max.ms do?", "")
 	require.Regexp(t, `^replica\.fetch\.wait\.max\.ms: \w+`, reply.Answers[0].Text.En)
 }

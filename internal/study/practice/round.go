@@ -77,14 +77,10 @@ func NewStep(s State) Step {
 // newItem returns an item for a learner of these brokers.
 func newItem(item study.Item, brokers []string) *Card {
 	if item.Claim != nil {
-		return newClaim(item.Claim)
+		return newClaim(item.Claim, item.Claim.Practice())
 	}
 
-	only := ""
-	if len(brokers) == 1 {
-		only = brokers[0]
-	}
-	card := newCard(item.Card, only)
+	card := newCard(item.Card, brokers...)
 	card.FollowUps = nil
 	if f, ok := item.Card.FirstFollowUp(brokers); ok {
 		card.FollowUps = []FollowUp{{f.Question, f.Answer}}

@@ -1,0 +1,116 @@
+package study
+
+import (
+	"slices"
+	"sync"
+
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
+	"github.com/mqsim/mqsim/internal/study/course"
+	"github.com/mqsim/mqsim/scenarios"
+)
+
+// This file decides which run and which picture support an answer for a choice of brokers. No broker, or "", stands for all.
+
+// Run is a library scenario with the systems that show an answer. The zero Run says that no run does.
+type Run struct {
+	Scenario string
+	Systems  []string
+}
+
+// Run returns the systems that the card quotes, those of the chosen brokers first. If it quotes none of theirs, its answer leaves
+// the figures out, and the run has the scenario's systems of those brokers for which drawn.txt says that they show the subject.
+func (c *Card) Run(brokers ...string) Run {
+	if c.Scenario == "" {
+		return Run{}
+	}
+
+	quoted := c.quotedSystems()
+	if systems := c.chosenSystems(c.Scenario, quoted, brokers); len(systems) > 0 {
+		return Run{c.Scenario, sliceutil.AppendNew(systems, quoted...)}
+	}
+
+	showing := c.BrokersAmong(brokers...)
+	if len(quoted) > 0 {
+		showing = slices.DeleteFunc(showing, func(b string) bool { return drawn()[c.ID+"/"+b] == "" })
+	}
+	if len(showing) == 0 {
+		return Run{}
+	}
+	return Run{c.Scenario, systemsOf(c.Scenario, showing)}
+}
+
+// Lesson returns the lesson that teaches the answer on a cluster of the chosen brokers, or nil, and the stop with the card's picture.
+func (c *Card) Lesson(brokers ...string) (lesson *course.Lesson, stop int) {
+	lesson = course.ForCard(c.ID)
+	if lesson == nil {
+		return nil, 0
+	}
+
+	stop, ok := lesson.PictureFor(c.ID, c.chosenSystems(lesson.Scenario, lesson.SystemNames(), brokers))
+	if !ok {
+		return nil, 0
+	}
+	return lesson, stop
+}
+
+// BrokersAmong returns those of the chosen brokers that the card is about.
+func (c *Card) BrokersAmong(brokers ...string) []string {
+	return slices.DeleteFunc(slices.Clone(c.brokers), func(b string) bool { return !isChosen(b, brokers) })
+}
+
+func isChosen(broker string, brokers []string) bool {
+	return len(brokers) == 0 || slices.Contains(brokers, "") || slices.Contains(brokers, broker)
+}
+
+// quotedSystems returns the systems of the card's scenario whose figures it names.
+func (c *Card) quotedSystems() (systems []string) {
+	for _, f := range c.Figures() {
+		if f.Scenario == c.Scenario {
+			systems = sliceutil.AppendNew(systems, f.System)
+		}
+	}
+	return systems
+}
+
+// quotesOnlyOthers reports whether the card has figures, but none of the chosen brokers.
+func (c *Card) quotesOnlyOthers(brokers []string) bool {
+	quoted := c.quotedSystems()
+	return len(quoted) > 0 && len(c.chosenSystems(c.Scenario, quoted, brokers)) == 0
+}
+
+// sharesScenario reports whether the card's scenario also has systems of other brokers, which a page may show instead.
+func (c *Card) sharesScenario(broker string) bool {
+	others := slices.DeleteFunc(slices.Clone(Brokers), func(b string) bool { return slices.Contains(c.BrokersAmong(broker), b) })
+	return len(others) > 0 && len(systemsOf(c.Scenario, others)) > 0
+}
+
+// chosenSystems returns those of a scenario's systems that run one of the chosen brokers.
+func (c *Card) chosenSystems(scenario string, systems, brokers []string) []string {
+	chosen := c.BrokersAmong(brokers...)
+	if len(chosen) == len(c.brokers) { // the choice excludes nothing, which saves loading the scenario
+		return slices.Clone(systems)
+	}
+	return slices.DeleteFunc(systemsOf(scenario, chosen), func(name string) bool { return !slices.Contains(systems, name) })
+}
+
+// systemsOf returns the systems of a library scenario that run one of the brokers.
+func systemsOf(scenario string, brokers []string) (names []string) {
+	for _, system := range librarySystems()[scenario]() {
+		if slices.Contains(brokers, system.Model) {
+			names = append(names, system.Name)
+		}
+	}
+	return names
+}
+
+// librarySystems has for each library scenario a function that loads its systems on first use.
+var librarySystems = sync.OnceValue(func() map[string]func() []*scenarios.System {
+	out := map[string]func() []*scenarios.System{}
+	for _, entry := range scenarios.Library() {
+		out[entry.Name] = sync.OnceValue(func() []*scenarios.System {
+			s, _ := entry.Load() // a test sees to it that every shipped file loads
+			return s.Systems
+		})
+	}
+	return out
+})
