@@ -51,11 +51,26 @@ func TestAnAnswerCountsInEveryRound(t *testing.T) {
 	require.Equal(t, 1, step.State.Rounds[1].Done)
 }
 
-func TestAnAnswerAfterMidnightContinuesTheRound(t *testing.T) {
+func TestMidnightReplacesOnlyARoundThatIsOver(t *testing.T) {
 	begun := Continue(State{}, Request{Today: monday})
-	step := Continue(begun.State, Request{Today: tuesday, Item: begun.Card.ID, Known: true})
+	step := Continue(begun.State, Request{Today: monday, Item: begun.Card.ID, Known: true})
+	step = Continue(step.State, Request{Today: tuesday})
 	require.Equal(t, 1, step.State.Rounds[0].Done)
-	require.Zero(t, Continue(step.State, Request{Today: "2027-01-06"}).State.Rounds[0].Done)
+
+	for step.Card != nil {
+		step = Continue(step.State, Request{Today: tuesday, Item: step.Card.ID, Known: true})
+	}
+	const wednesday = "2027-01-06"
+	require.Nil(t, Continue(step.State, Request{Today: wednesday, Resume: true}).Card, "the learner is still reading its end")
+	require.Zero(t, Continue(step.State, Request{Today: wednesday}).State.Rounds[0].Done)
+}
+
+func TestAnAnswerThatIsSentTwiceCountsOnce(t *testing.T) {
+	begun := Continue(State{}, Request{Today: monday})
+	miss := Request{Today: monday, Item: begun.Card.ID, At: 1}
+	round := Continue(Continue(begun.State, miss).State, miss).State.Rounds[0]
+	require.Equal(t, 1, round.Done)
+	require.Equal(t, miss.Item, round.Items[len(round.Items)-1], "it still returns at the end")
 }
 
 func TestABrowsersStateIsMerged(t *testing.T) {

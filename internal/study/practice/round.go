@@ -14,15 +14,19 @@ type Request struct {
 	// Item is the ID of the item that the learner has answered, if any, and Known says whether they knew it.
 	Item  string `json:"item"`
 	Known bool   `json:"known"`
-	// Next begins a new round if the present one is over.
-	Next bool `json:"next"`
+	// At is the position, from 1, at which the round asked Item. With it, an answer counts once, even if two tabs or two attempts send it.
+	At int `json:"at"`
+	// Next begins a new round if the present one is over. So does a new day, unless Resume says that the learner is still looking at the old one.
+	Next   bool `json:"next"`
+	Resume bool `json:"resume"`
 }
 
-// Apply records the answer, and puts the round to continue first. A round of another day, or with an item of another release, is replaced.
+// Apply records the answer, and puts the round to continue first. An unfinished round goes on, also on a later day,
+// unless it has an item of another release.
 func (r Request) Apply(s *State) {
 	items := study.Items(r.Brokers...)
 	isForeign := func(id string) bool { return study.FindItem(items, id).ID == "" }
-	if !isForeign(r.Item) {
+	if !isForeign(r.Item) && !r.isRepeated(s) {
 		s.Answer(r.Item, r.Known, r.Today)
 	}
 
@@ -31,11 +35,18 @@ func (r Request) Apply(s *State) {
 		round = s.Rounds[i]
 		s.Rounds = slices.Delete(s.Rounds, i, i+1)
 	}
-	usable := round.Day == r.Today && round.Valid() && !slices.ContainsFunc(round.Items, isForeign)
-	if !usable || (r.Next && round.Over()) {
+	usable := round.Valid() && !slices.ContainsFunc(round.Items, isForeign)
+	wantsNext := r.Next || (round.Day != r.Today && !r.Resume)
+	if !usable || (wantsNext && round.Over()) {
 		round = Round{r.Brokers, r.Today, s.NextRound(items, r.Today)}
 	}
 	s.Rounds = slices.Insert(s.Rounds, 0, round)
+}
+
+// isRepeated reports whether the round already has the request's answer. A miss that counted twice would use up the item's second attempt.
+func (r Request) isRepeated(s *State) bool {
+	i := s.roundIndex(r.Brokers)
+	return i >= 0 && r.Item != "" && s.Rounds[i].answeredAt(r.At) == r.Item
 }
 
 // Step is what the page shows after a request.
@@ -45,6 +56,8 @@ type Step struct {
 	// Card is the item to ask, with at most one follow-up; absent if the round is over. Again says that it has been missed before.
 	Card  *Card `json:"card,omitempty"`
 	Again bool  `json:"again,omitempty"`
+	// LastClaim is the item that was answered last, if it is a claim. The page shows the verdict on it before Card.
+	LastClaim *Card `json:"lastClaim,omitempty"`
 	// Revisit are the misses of a round that is over.
 	Revisit []*Card `json:"revisit,omitempty"`
 	// Mastered is how many of all Total items will not be asked again.
@@ -63,6 +76,9 @@ func NewStep(s State) Step {
 	round := s.Rounds[0]
 	items := study.Items(round.Brokers...)
 	step := Step{State: s, Mastered: s.Mastered(items), Total: len(items)}
+	if last := study.FindItem(items, round.answeredAt(round.Done)); last.Claim != nil {
+		step.LastClaim = newItem(last, round.Brokers)
+	}
 	if round.Over() {
 		for _, id := range round.Misses() {
 			step.Revisit = append(step.Revisit, newItem(study.FindItem(items, id), round.Brokers))

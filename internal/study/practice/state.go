@@ -22,9 +22,17 @@ type State struct {
 type Round struct {
 	// Brokers is empty for all.
 	Brokers []string `json:"brokers,omitempty"`
-	// Day is that of the last step.
+	// Day is that on which it began, or of its last answer.
 	Day string `json:"day"`
 	study.Round
+}
+
+// answeredAt returns the item at a position, from 1, if it has been answered, and else "".
+func (r Round) answeredAt(position int) string {
+	if position < 1 || position > min(r.Done, len(r.Items)) {
+		return ""
+	}
+	return r.Items[position-1]
 }
 
 // Answer records an answer. It counts in each round that has yet to ask the item, wherever the item was asked.
