@@ -78,6 +78,22 @@ export function stop() {
 /** The times at which the guided mode and the arrow keys stop. */
 const stops = () => page.beats.filter(b => !b.minor && b.stop < page.end).map(b => b.stop);
 
+/** Returns the learner's place in the run, as the address has it. */
+export function placeInRun() {
+  if (page.asking) return {stop: null, guess: null};
+  const passed = stops().filter(t => t <= page.t + 1e-6).length;
+  const start = page.prediction ? 0 : null; // only a question makes the start a place of its own
+  return {stop: page.t >= page.end ? 'end' : passed || start, guess: page.guess};
+}
+
+/** @param {Record<string, string>} place as placeInRun gave it */
+export function resumeAt(place) {
+  const guess = Number(place.guess);
+  page.guess = page.prediction?.choices[guess] ? guess : null;
+  page.asking = false;
+  seek(place.stop === 'end' ? page.end : (stops()[Number(place.stop) - 1] ?? opening()));
+}
+
 /**
  * Goes to the next or the previous event.
  * @param {number} by 1 or -1

@@ -1,6 +1,7 @@
 // comparison.js: the matrix of the library's comparison. It is read from comparison.json, so it needs no engine until a cell is played.
 import {say, languageNow, sentenceOf} from './words.js';
 import {page, make, button} from './page.js';
+import {drawFailure} from './failure.js';
 import {linkOf} from './edits.js';
 import {findQuestion, drawReply, linkQuestion} from './question.js';
 
@@ -158,6 +159,6 @@ export function loadComparison() {
   fetch('comparison.json')
     .then(r => r.json())
     .then(stored => el.replaceChildren(...drawComparison(stored[languageNow()])))
-    .catch(e => el.replaceChildren(say('The engine is not responding: %s', e.message)));
+    .catch(e => el.replaceChildren(drawFailure(e, () => el.replaceWith(loadComparison()))));
   return el;
 }

@@ -6,6 +6,9 @@ const LINK = 'v1.';
 /** Today's edition of the library. A link keeps its edition, so that it runs what it ran; see editions.go. */
 const EDITION = 4;
 
+/** A request that cannot be run, so that trying again does not help. Its message says why. */
+export class Refusal extends Error {}
+
 // Steps is the history of requests; the past is never changed, only left.
 export class Steps {
   constructor() {
@@ -71,15 +74,15 @@ export async function linkOf(request) {
 export async function requestOf(hash) {
   const text = hash.replace(/^#/, '');
   if (!/^v\d+\./.test(text)) return null;
-  if (!text.startsWith(LINK)) throw new Error(msg('This link was made by a newer version of mqsim.'));
+  if (!text.startsWith(LINK)) throw new Refusal(msg('This link was made by a newer version of mqsim.'));
   let request;
   try {
     let bytes = Uint8Array.from(atob(text.slice(LINK.length).replace(/-/g, '+').replace(/_/g, '/')), c => c.charCodeAt(0));
     if (bytes[0] !== 0x7b) bytes = await through(bytes, new DecompressionStream('deflate'));
     request = JSON.parse(new TextDecoder().decode(bytes));
   } catch {
-    throw new Error(msg('This link is incomplete or corrupted.'));
+    throw new Refusal(msg('This link is incomplete or corrupted.'));
   }
-  if (request === null || typeof request !== 'object' || !(request.scenario || request.yaml)) throw new Error(msg('This link is incomplete or corrupted.'));
+  if (request === null || typeof request !== 'object' || !(request.scenario || request.yaml)) throw new Refusal(msg('This link is incomplete or corrupted.'));
   return {edition: 1, ...request, v: 1, edits: Array.isArray(request.edits) ? request.edits : []};
 }

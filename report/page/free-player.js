@@ -1,5 +1,6 @@
 // free-player.js: runs the requests of free play, and knows what to suggest next. It does not touch the page.
 import {say, local} from './words.js';
+import {Refusal} from './edits.js';
 import {smallClusterOf, chosenOption, withOption} from './free-clusters.js';
 import {findStep, aimAgain} from './free-aim.js';
 import {actionsOf, withActions, performed, translateActions, offersFor} from './free-actions.js';
@@ -28,13 +29,11 @@ export class Player {
     signal?.throwIfAborted();
     const translated = translateActions(request);
     const key = JSON.stringify(translated);
-    const answer = this.answers.get(key) ?? await this.engine.play(translated, signal).catch((/** @type {Error} */ e) => {
-      throw new Error(say('The engine is not responding: %s', e.message));
-    });
+    const answer = this.answers.get(key) ?? await this.engine.play(translated, signal);
 
     const [problem] = answer.problems;
-    if (problem) throw new Error(local(problem.text));
-    if (!answer.results.results[0].picture?.sequences) throw new Error(say('With this change, no message is sent.'));
+    if (problem) throw new Refusal(local(problem.text));
+    if (!answer.results.results[0].picture?.sequences) throw new Refusal(say('With this change, no message is sent.'));
 
     this.answers.delete(key); // a map keeps its order of insertion
     if (this.answers.size >= KEPT_ANSWERS) this.answers.delete(this.answers.keys().next().value);

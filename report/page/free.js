@@ -2,11 +2,12 @@
 import {say} from './words.js';
 import {page, $, tell, buttonOf, markSection} from './page.js';
 import {linkOf} from './edits.js';
+import {load, arrive} from './router.js';
 import {menu} from './menu.js';
 import {effectOf} from './actions.js';
 import {findQuestion} from './question.js';
 import {markTerms, listTerms} from './terms.js';
-import {smallClusterOf} from './free-clusters.js';
+import {SMALL_CLUSTERS, smallClusterOf} from './free-clusters.js';
 import {marksOf} from './free-aim.js';
 import {offersFor, findLimit, actionTitle, isFault, withActions} from './free-actions.js';
 import {Player, addAction, findCue, findOption, endsTask} from './free-player.js';
@@ -17,8 +18,6 @@ import {narrate, describeLimit} from './free-narration.js';
 /** @import {Option} from './free-clusters.js' */
 /** @import {Action} from './free-actions.js' */
 /** @import {SmallRun} from './free-run.js' */
-
-const SLOW_ANSWER = 200; // ms after which the page says that it is simulating
 
 const freeState = {
   /** @type {SmallRun | null} */
@@ -44,54 +43,48 @@ export function leaveFree() {
   document.body.classList.remove('at-free');
 }
 
+/** @typedef {(view: ClusterView, run: SmallRun) => void} Begin goes to the first step to show */
+
 /**
- * Runs a request and shows it. If that fails, the page says why and stays as it was.
+ * Runs a request and shows it.
  * @param {any} request
- * @param {(view: ClusterView, run: SmallRun) => void} begin goes to the first step to show
+ * @param {AbortSignal} signal
+ * @param {Begin} begin
  * @param {Option} [option] a switch to move first, after which the actions have to find their steps again
  */
-async function showSmall(request, begin, option) {
-  for (const earlier of [page.busy, page.advising, page.seeding]) earlier?.abort();
-  const {signal} = (page.busy = new AbortController());
-  const told = setTimeout(() => tell(say('Simulating …')), SLOW_ANSWER);
+async function runSmall(request, signal, begin, option) {
   const player = (freeState.player ??= new Player(page.engine));
   const changed = !!(option || request.edits.length || request.actions?.length);
-  try {
-    if (changed) await freeState.prepared; // it occupies the engine, and may be this very run
-    if (option) request = await player.flip(freeState.now, option, signal);
-    const [run, link] = await Promise.all([player.run(request, signal), linkOf(request)]);
-    const loading = changed && findQuestion(smallClusterOf(request).card); // from the first action on, so that the ending need not wait
-    const card = endsTask(run) ? await loading : undefined;
-    signal.throwIfAborted();
+  if (changed) await freeState.prepared; // it occupies the engine, and may be this very run
+  if (option) request = await player.flip(freeState.now, option, signal);
+  const [run, link] = await Promise.all([player.run(request, signal), linkOf(request)]);
+  const loading = changed && findQuestion(smallClusterOf(request).card); // from the first action on, so that the ending need not wait
+  const card = endsTask(run) ? await loading : undefined;
+  signal.throwIfAborted();
 
-    if (request !== page.steps.now) page.steps.add(request);
-    Object.assign(page, {asked: request, answer: run.answer, rooms: [], runs: [], notes: [], playing: false});
-    Object.assign(freeState, {before: option && request.actions.length ? freeState.now : null, now: run, card});
-    if (location.hash || changed) history.replaceState(null, '', '#' + link);
-    tell('');
-    begin(buildFree(), run);
-    if (page.engine.slow) freeState.prepared = prepareSuggestion().catch(() => {}); // the click reports an error
-  } catch (e) {
-    if (signal.aborted) return;
-    if (request === page.steps.now && !option) page.steps.drop();
-    page.notes = [e.message];
-    tell(e.message);
-  } finally {
-    clearTimeout(told);
-    if (page.busy?.signal === signal) page.busy = null;
-  }
+  const isFrontPage = !changed && smallClusterOf(request) === SMALL_CLUSTERS[0] && !page.catalogue.start;
+  arrive(isFrontPage ? '' : link);
+  if (request !== page.steps.now) page.steps.add(request);
+  Object.assign(page, {asked: request, answer: run.answer, rooms: [], runs: [], notes: [], playing: false});
+  Object.assign(freeState, {before: option && request.actions.length ? freeState.now : null, now: run, card});
+  begin(buildFree(), run);
+  if (page.engine.slow) freeState.prepared = prepareSuggestion().catch(() => {}); // the click reports an error
 }
+
+/** @type {(request: any, begin: Begin, option?: Option) => Promise<void>} */
+const showSmall = (request, begin, option) => load(signal => runSmall(request, signal, begin, option));
 
 /**
  * Shows the request of a link, which plays from its start, or one of the history, which waits where it differs.
  * @param {any} request
+ * @param {AbortSignal} signal
  * @param {boolean} recalled by undo or redo
  */
-export function openFree(request, recalled) {
-  if (!recalled || !freeView() || freeState.now.request.scenario !== request.scenario) return showSmall(request, view => view.playFrom(0));
+export function openFree(request, signal, recalled) {
+  if (!recalled || !freeView() || freeState.now.request.scenario !== request.scenario) return runSmall(request, signal, view => view.playFrom(0));
 
   const {actions} = freeState.now;
-  return showSmall(request, (view, run) => {
+  return runSmall(request, signal, (view, run) => {
     const undone = actions[run.actions.length];
     view.go(undone ? run.stepBefore(undone.at) : view.haltFrom(0));
   });
@@ -189,7 +182,7 @@ function offerActions(host, anchor) {
 
 /** Removes the actions, and keeps the switches. */
 function startAgain() {
-  openFree(withActions(freeState.now.request, []), false);
+  showSmall(withActions(freeState.now.request, []), view => view.playFrom(0));
 }
 
 /** Removes the actions and resets the switches, and goes to the first suggestion. */

@@ -3,7 +3,10 @@ import {say, msg, local, languageNow, systemTitle} from './words.js';
 import {page, $, make, button, markSection} from './page.js';
 import {loadComparison} from './comparison.js';
 import {BROKERS, answerOf, loadQuestions} from './question.js';
-import {showPractice, refreshPractice} from './practice.js';
+import {refreshPractice} from './practice.js';
+import {addressNow, notePlace} from './router.js';
+import {drawFailure} from './failure.js';
+import {leaveFree} from './free.js';
 import {studied, refreshProgress} from './progress.js';
 import {markTerms} from './terms.js';
 
@@ -18,47 +21,61 @@ export const SECTIONS = {
   '#comparison': msg('Comparison'),
 };
 
-const ALL = 'all'; // in place of a card's ID
 const MAX_QUERY = 1000; // characters
 const SEARCH_DELAY = 150; // ms without typing after which the engine ranks the questions
 
 const home = {
-  built: '', // the tab and language of the present content
+  built: '', // the path and language of the list that the page has, also while a run hides it
+  query: '',
   broker: '',
   searches: 0, // only the results of the last one are shown
 };
 
 /**
- * Shows a list. It keeps its content, so that the way back from a run leads to the same place.
- * @param {string} hash #comparison, #scenarios, #questions for practice, #questions/all or #questions/ID; anything else shows the course
+ * Leaves a run or free play for a list, or for practice.
+ * @param {string} section as in SECTIONS
  */
-export function showHome(hash) {
+export function enterHome(section) {
+  leaveFree();
   document.body.classList.add('at-home');
   document.title = 'mqsim';
-  $('back').hidden = true;
-  const [, tab = page.engine.canPlay ? '' : '#scenarios', card = ''] = hash.match(/^(#comparison|#scenarios|#questions)(?:\/(\w+))?$/) || [];
-  const key = tab + card + languageNow();
-  const stale = home.built !== key;
+  markSection(section);
+}
+
+/**
+ * Shows a list. It keeps its content, so that the way back from a run leads to the same place.
+ * @param {string} path comparison, scenarios, questions/all or questions/ID; anything else shows the course
+ * @param {Record<string, string>} search the parameters of its address
+ */
+export function showHome(path, {q, broker}) {
+  const [, tab = page.engine.canPlay ? '' : '#scenarios', card = ''] = `#${path}`.match(/^(#comparison|#scenarios|#questions)(?:\/(\w+))?$/) || [];
+  const key = path + languageNow();
+  const sameSearch = (q ?? home.query) === home.query && (broker ?? home.broker) === home.broker;
+  const kept = home.built === key && sameSearch && !$('home').querySelector('.practice');
   home.built = key;
-  markSection(tab || '#course');
+  enterHome(tab || '#course');
   if (tab === '#comparison') {
-    if (stale) $('home').replaceChildren(loadComparison());
+    if (!kept) $('home').replaceChildren(loadComparison());
     /** @type {HTMLElement} */ ($('home').querySelector('[aria-current]'))?.focus(); // the cell that was played
     return;
   }
 
-  if (tab === '#questions' && !card && page.engine.canPlay) {
-    const list = button(say('All questions and search'), () => page.act.go('#questions/' + ALL), 'go');
-    $('home').replaceChildren(drawHeading(tab, Object.assign(list, {id: 'all-questions'})), showPractice());
-    refreshHome();
-    return;
+  if (!kept) {
+    home.query = q ?? (card === 'all' ? '' : card);
+    home.broker = BROKERS.includes(broker) ? broker : '';
+    buildHome(tab);
   }
-
-  if (stale) buildHome(tab, card === ALL ? '' : card);
+  noteSearch();
   if (tab === '#questions') Object.assign($('start'), {textContent: say('Practise'), onclick: () => page.act.go(tab)});
   else if (tab) $('start').hidden = true;
   else offerNextLesson();
   refreshHome();
+}
+
+/** Puts the search into the address, unless the path says it all. */
+function noteSearch() {
+  const isNamed = addressNow().path === 'questions/' + home.query;
+  notePlace({q: isNamed ? '' : home.query, broker: home.broker});
 }
 
 /** Brings the list or the round that is shown up to date with what the learner has done elsewhere: in a run, another tab or a terminal. */
@@ -80,15 +97,12 @@ function offerNextLesson() {
 }
 
 /** @type {(tab: string, beside: HTMLElement) => HTMLElement} */
-const drawHeading = (tab, beside) => make('div', {className: 'begin'}, make('h1', {textContent: say(SECTIONS[tab || '#course'])}), beside);
+export const drawHeading = (tab, beside) => make('div', {className: 'begin'}, make('h1', {textContent: say(SECTIONS[tab || '#course'])}), beside);
 
-/**
- * @param {string} tab
- * @param {string} query the initial text of the search box
- */
-function buildHome(tab, query) {
+/** @param {string} tab */
+function buildHome(tab) {
   const results = make('div', {className: 'results'});
-  const search = make('input', {type: 'search', id: 'search', value: query, placeholder: say('Ask a question, or paste a shared link')});
+  const search = make('input', {type: 'search', id: 'search', value: home.query, placeholder: say('Ask a question, or paste a shared link')});
   search.ariaLabel = search.placeholder;
   const fill = () => {
     const shared = search.value.match(/(?:^|#)(v\d+\.[\w-]{8,})/);
@@ -97,14 +111,20 @@ function buildHome(tab, query) {
       page.act.go('#' + shared[1]);
     }
     filter.querySelectorAll('button').forEach((b, i) => (b.ariaPressed = String(home.broker === ['', ...BROKERS][i])));
-    return showResults(results, tab, search.value.trim());
+    home.query = search.value.trim();
+    noteSearch();
+    return showResults(results, tab, home.query);
   };
   search.oninput = fill;
+  search.onkeydown = e => {
+    if (e.key !== 'Escape' || e.isComposing) return;
+    search.value = ''; // not every browser does this itself
+    fill();
+  };
   const choose = (/** @type {string} */ broker) => {
     home.broker = broker;
     fill();
   };
-  if (!tab || query) home.broker = '';
   const filter = make('div', {className: 'filter', hidden: !tab}, ...['', ...BROKERS].map(b => button(b ? systemTitle(b, b) : say('All'), () => choose(b))));
   $('home').replaceChildren(
     drawHeading(tab, make('button', {id: 'start', className: 'go primary'})),
@@ -130,7 +150,7 @@ async function showResults(results, tab, query) {
     if (query) await new Promise(done => setTimeout(done, SEARCH_DELAY));
     if (mine !== home.searches) return;
     const listing = query ? searchResults(query, fits, found.length > 0) : loadQuestions(home.broker).then(groupBySubject);
-    const questions = await listing.catch(e => [make('p', {textContent: say('The engine is not responding: %s', e.message)})]);
+    const questions = await listing.catch(e => [drawFailure(e, () => showResults(results, tab, query))]);
     if (mine !== home.searches) return;
     if (questions.length && tab !== '#questions') found.push(make('h2', {textContent: say('Interview questions')}));
     found.push(...questions);

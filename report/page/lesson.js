@@ -2,6 +2,7 @@
 import {say, local} from './words.js';
 import {page, make, button, meter} from './page.js';
 import {settingOf} from './edits.js';
+import {studied} from './progress.js';
 import {SMALL_CLUSTERS} from './free-clusters.js';
 
 /** @import {Run} from './run.js' */
@@ -136,8 +137,11 @@ function onwardButton() {
 }
 
 /** Returns the ways on from a lesson whose run has been changed; none if it has not. */
-export const lessonWays = () =>
-  page.asked.edits.length ? [onwardButton(), button(say('Back to the lesson'), () => page.act.go('#' + page.asked.lesson))] : [];
+export function lessonWays() {
+  const {lesson, edits} = page.asked;
+  const goBack = () => page.act.go(studied().has(lesson) ? `#${lesson}?stop=end` : `#${lesson}`); // its end offers the experiment
+  return edits.length ? [onwardButton(), button(say('Back to the lesson'), goBack)] : [];
+}
 
 /**
  * Returns the end of an unchanged lesson: its figures, its interview answer, the change to try and the way on.

@@ -2,17 +2,19 @@
 import {say, msg, setLanguage, languageNow, otherLanguage, systemTitle} from './words.js';
 import {page, $, make, buttonOf, theDialog, shown, tell, markSection} from './page.js';
 import {scenarioNow, systemsOf} from './clusters.js';
-import {withoutEdit, linkOf, requestOf} from './edits.js';
-import {SECTIONS, showHome, refreshHome} from './home.js';
+import {withoutEdit, linkOf} from './edits.js';
+import {SECTIONS, refreshHome} from './home.js';
 import {loadProgress, preference, setPreference, showUnsaved} from './progress.js';
-import {lessonRequest} from './lesson.js';
+import {navigate, followAddress, showAgain} from './router.js';
+import {drawFailure} from './failure.js';
+import {watchFocus} from './focus.js';
+import {onPracticeKey} from './practice.js';
 import {openShare, openYaml, openHelp} from './panels.js';
 import {arrange, measure, draw} from './view.js';
 import {seek, play, stop, step, proceed} from './clock.js';
-import {ask, change} from './asking.js';
+import {change} from './asking.js';
 import {menu} from './menu.js';
-import {SMALL_CLUSTERS} from './free-clusters.js';
-import {freeView, leaveFree, relabelFree} from './free.js';
+import {freeView, relabelFree} from './free.js';
 import {openMachine, openLink, openSystem, resize, zoomIn} from './doing.js';
 import {overlapsOnPage} from './check.js';
 import {HttpEngine} from './engine-http.js';
@@ -43,46 +45,9 @@ async function share() {
 }
 
 /**
- * Shows what the fragment of an address stands for: a lesson, a run, or a list of them. Without one, it shows free play.
- * @param {string} hash
- * @param {boolean} go a run starts to play as soon as it is shown
- */
-async function route(hash, go = false) {
-  stop();
-  if (!hash) $('back').hidden = true;
-  try {
-    const front = !hash && page.engine.canPlay && {v: 1, scenario: SMALL_CLUSTERS[0].scenario, edits: []};
-    const request = front || lessonRequest(hash.slice(1)) || (await requestOf(hash));
-    if (request) await change(request, {fresh: true, go});
-    else {
-      page.busy?.abort();
-      tell(''); // it may say that the run is in progress
-      leaveFree();
-      showHome(hash);
-    }
-  } catch (e) {
-    tell(say(e.message));
-  }
-  if (page.rooms.length || freeView() || page.busy) return;
-  showHome(hash);
-  if (page.notes.length) tell(page.notes[0]);
-}
-
-/**
- * Goes to a fragment, so that the browser's back button returns.
- * @param {string} hash
- * @param {boolean} [go] as for route
- */
-function navigate(hash, go) {
-  if (page.engine.canPlay) history.pushState(null, '', location.pathname + location.search + hash);
-  if (/^#(v|lesson)/.test(hash)) scrollTo(0, 0);
-  return route(hash, go);
-}
-
-/**
  * @param {string} name a scenario of the catalogue
  * @param {string[]} [systems] those to show; without them, the page chooses
- * @param {boolean} [go] as for route
+ * @param {boolean} [go] it starts to play as soon as it is shown
  */
 async function openScenario(name, systems, go) {
   await navigate('#' + (await linkOf({v: 1, scenario: name, systems, edits: []})), go);
@@ -138,8 +103,8 @@ function wire() {
     label();
     draw();
   };
-  $('undo').onclick = () => page.steps.canUndo && ask(page.steps.undo(), {keep: true});
-  $('redo').onclick = () => page.steps.canRedo && ask(page.steps.redo(), {keep: true});
+  $('undo').onclick = () => page.steps.canUndo && change(page.steps.undo(), {keep: true});
+  $('redo').onclick = () => page.steps.canRedo && change(page.steps.redo(), {keep: true});
   $('yaml').onclick = () => {
     stop();
     openYaml(page.answer.yaml, copy, text => change({v: 1, yaml: text, edits: []}));
@@ -153,7 +118,7 @@ function wire() {
     setLanguage(languageNow() === 'zh' ? 'en' : 'zh');
     setPreference('language', languageNow());
     label();
-    if (document.body.classList.contains('at-home')) showHome(location.hash);
+    if (document.body.classList.contains('at-home')) showAgain();
     else if (freeView()) relabelFree();
     else arrange();
   };
@@ -198,7 +163,8 @@ function wire() {
   addEventListener('focus', refreshHome);
   addEventListener('keydown', e => {
     const {tagName} = /** @type {Element} */ (e.target);
-    if (document.body.classList.contains('at-home') || theDialog().open || menu.isOpen || e.altKey || /^(INPUT|SELECT|TEXTAREA)$/.test(tagName)) return;
+    if (theDialog().open || menu.isOpen || e.altKey || /^(INPUT|SELECT|TEXTAREA)$/.test(tagName)) return;
+    if (document.body.classList.contains('at-home')) return onPracticeKey(e);
     const ctrl = e.ctrlKey || e.metaKey;
     const onButton = tagName === 'BUTTON' || tagName === 'SUMMARY';
     const view = freeView();
@@ -229,11 +195,13 @@ function wire() {
       act();
     }
   });
-  addEventListener('hashchange', () => page.engine.canPlay && route(location.hash));
+  addEventListener('hashchange', () => page.engine.canPlay && followAddress());
+  watchFocus();
 }
 
 async function begin() {
   page.engine = new ENGINES[document.documentElement.dataset.engine || 'http']();
+  document.body.classList.toggle('at-home', !page.engine.live); // until the first screen arrives, there is only the navigation bar
   await loadProgress();
   const query = new URLSearchParams(location.search);
   const theme = query.get('theme') || preference('theme');
@@ -267,11 +235,7 @@ async function begin() {
     await watch(page.engine);
     return;
   }
-  page.catalogue = await page.engine.catalogue();
-  $('library').hidden = !page.engine.canPlay && page.catalogue.scenarios.length < 2;
-  tell('');
-  const start = page.engine.canPlay ? page.catalogue.start : page.catalogue.scenarios[0].name;
-  await (start && !location.hash ? change({v: 1, scenario: start, edits: []}) : route(location.hash));
+  await followAddress();
 }
 
 async function idle() {
@@ -282,7 +246,7 @@ addEventListener('error', e => page.errors.push(String(e.message)));
 addEventListener('unhandledrejection', e => page.errors.push(String(e.reason)));
 const ready = begin().catch(e => {
   page.errors.push(String(e));
-  tell(say('The engine is not responding: %s', e.message));
+  $('failure').replaceChildren(drawFailure(e, () => location.reload()));
 });
 window.mqsimPlay = {
   ready,

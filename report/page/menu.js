@@ -102,7 +102,7 @@ class Menu {
     this.el.style.top = Math.max(8, Math.min(innerHeight - h - 8, r.top - 6)) + 'px';
     this.anchor = anchor.setAttribute ? anchor : null;
     if (this.anchor) this.anchor.setAttribute('aria-expanded', 'true');
-    const first = this.el.querySelector('button:not(.chip)');
+    const first = this.el.querySelector('button:not(.chip), input');
     if (first) first.focus({preventScroll: true});
   }
 

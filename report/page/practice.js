@@ -1,25 +1,26 @@
 // practice.js: a round of interview practice. The engine chooses the items as it does for mqsim learn; this asks them.
 import {say, local, systemTitle} from './words.js';
 import {page, $, make, button, meter} from './page.js';
+import {load, arrive, addressNow, notePlace} from './router.js';
+import {enterHome, drawHeading} from './home.js';
 import {lastRound, practise} from './progress.js';
 import {BROKERS, drawSpoken, drawDetails, drawFollowUp, drawSources, lessonFigure, lessonButton, linkQuestion} from './question.js';
 import {verdictOn} from './sentences.js';
 import {markTerms} from './terms.js';
 
 /** @import {Card} from './question.js' */
-/** @import {Round, State} from './storage.js' */
-/** @typedef {{state: State, card?: Card, again?: boolean, revisit?: Card[], mastered: number, total: number}} Step */
+/** @import {State} from './storage.js' */
+/** @typedef {{state: State, card?: Card, again?: boolean, lastClaim?: Card, revisit?: Card[], mastered: number, total: number}} Step */
 
-const practice = {
-  /** @type {HTMLElement} */ el: null,
-  /** @type {string[]} */ brokers: [],
-  /** @type {Round | null} */ round: null,
-  /** @type {Step | null} */ step: null,
-  revealed: false, // the answer is shown
-  /** @type {number | null} */ guess: null, // the choice that was made on a claim
-  requests: 0, // only the answer to the last one is shown
-  day: '', // of the step
-};
+/** The path of its address. */
+export const PRACTICE = 'questions';
+
+const ALL_BROKERS = 'all'; // as a round in the address
+
+/** @type {Step} the engine's last response. The address says whether an answer is shown. */
+let practiceStep;
+
+const roundNow = () => practiceStep.state.rounds[0];
 
 /** Returns the learner's date as 2006-01-02. */
 function today() {
@@ -27,110 +28,169 @@ function today() {
   return [now.getFullYear(), now.getMonth() + 1, now.getDate()].map(n => String(n).padStart(2, '0')).join('-');
 }
 
-/** Returns the practice page. It continues today's round where the learner left it, and begins a new one on another day. */
-export function showPractice() {
-  practice.el = make('div', {className: 'practice'});
-  $('back').hidden = false; // it shows in the runs and lessons that are opened from here
-  if (practice.step && practice.day === today()) queueMicrotask(drawPractice); // it takes the focus, so it has to be on the page
-  else continueRound(lastRound()?.brokers ?? []);
-  return practice.el;
+/**
+ * Asks the engine for the next step of a round.
+ * @param {object} request as the engine's practice.Request
+ * @param {AbortSignal} signal
+ */
+async function fetchStep(request, signal) {
+  const step = await practise({today: today(), ...request});
+  signal.throwIfAborted();
+  practiceStep = step;
+  arrive(PRACTICE);
+  notePlace({round: (roundNow().brokers ?? []).join('.') || ALL_BROKERS});
+}
+
+/**
+ * Shows the round that an address names, or else the one that was opened last.
+ * @param {Record<string, string>} params
+ * @param {AbortSignal} signal
+ */
+export async function showPractice({round}, signal) {
+  const brokers = round ? BROKERS.filter(b => round.split('.').includes(b)) : (lastRound()?.brokers ?? []);
+  await fetchStep({brokers: brokers.length < BROKERS.length ? brokers : [], resume: !!round}, signal);
+  enterHome('#' + PRACTICE);
+  drawPractice();
 }
 
 /** Catches up with the answers that were given elsewhere. An answer that the learner is reading stays, and so does a request under way. */
 export function refreshPractice() {
-  const waitsForLearner = practice.el?.querySelector('.turn') && !practice.el.querySelector('.turn button:disabled');
-  if (!waitsForLearner || !practice.el.isConnected || practice.revealed) return;
-  const place = (/** @type {Round} */ round) => JSON.stringify([round?.items ?? [], round?.done]);
-  if (place(lastRound(practice.brokers)) !== place(practice.round)) continueRound(practice.brokers);
+  const waitsForLearner = $('home').querySelector('.turn:not(:has(.spoken))') && !page.busy;
+  if (!waitsForLearner) return;
+  const stored = lastRound(roundNow().brokers ?? []);
+  if (String([stored?.items, stored?.done]) !== String([roundNow().items, roundNow().done])) continueRound({});
 }
 
 /**
- * Asks the engine for the next step, and shows it.
- * @param {string[]} brokers
- * @param {{item?: string, known?: boolean, next?: boolean}} [move] as in the engine's practice.Request
+ * Makes a move in the round, and shows what follows.
+ * @param {{brokers?: string[], item?: string, at?: number, known?: boolean, next?: boolean, resume?: boolean}} move as in practice.Request
+ * @param {{answer?: number, chose?: number}} [verdict] the choice on a claim, which is shown once it has been recorded
  */
-async function continueRound(brokers, move) {
-  const mine = ++practice.requests;
-  const day = today();
-  for (const el of practice.el.querySelectorAll('.turn button')) /** @type {HTMLButtonElement} */ (el).disabled = true;
-  const slow = setTimeout(() => mine === practice.requests && practice.el.replaceChildren(make('p', {role: 'status', textContent: say('Loading')})), 300);
-  try {
-    /** @type {Step} */
-    const step = await practise({brokers, today: day, ...move});
-    if (mine !== practice.requests) return;
-
-    Object.assign(practice, {brokers, day, step, round: step.state.rounds[0], revealed: false, guess: null});
+function continueRound(move, {answer, chose} = {}) {
+  const request = {brokers: roundNow().brokers ?? [], resume: true, ...move};
+  const work = async (/** @type {AbortSignal} */ signal) => {
+    const moves = [...$('home').querySelectorAll('button')].filter(el => el.matches('.moves *'));
+    for (const el of moves) el.disabled = true;
+    try {
+      await fetchStep(request, signal);
+    } finally {
+      for (const el of moves) el.disabled = false;
+    }
+    notePlace({answer, chose});
     drawPractice();
-    if (practice.el.offsetParent) scrollTo(0, 0);
-  } catch (e) {
-    if (mine !== practice.requests) return;
-    const retry = button(say('Try again'), () => continueRound(brokers, move), 'go');
-    practice.el.replaceChildren(make('p', {role: 'alert', textContent: say('The engine is not responding: %s', e.message)}), retry);
-  } finally {
-    clearTimeout(slow);
-  }
+    scrollTo(0, 0);
+  };
+  load(work, {waiting: say('Loading')});
 }
 
-/** Shows the present step, and gives the focus to what is new, so that a screen reader reads it and Tab leads to its buttons. */
+/**
+ * Returns the item that the step and the address name together. There is no card at the end of the round.
+ * @returns {{card?: Card, position: number, again?: boolean, answered: boolean, chose?: number}}
+ */
+function itemNow() {
+  const {card, again, lastClaim} = practiceStep;
+  const {done} = roundNow();
+  const answer = Number(addressNow().params.answer);
+  const chose = Number(addressNow().params.chose);
+  if (answer === done && lastClaim?.claim.choices[chose]) return {card: lastClaim, position: done, answered: true, chose};
+  return {card, position: done + 1, again, answered: answer === done + 1 && !card?.claim};
+}
+
+/** Shows the round, and gives the focus to what is new, so that a screen reader reads it and Tab leads to its buttons. */
 function drawPractice() {
-  const {card} = practice.step;
-  const turn = make('section', {className: 'turn'}, ...(card ? drawItem(card) : drawRoundEnd()));
+  const {card, position, again, answered, chose} = itemNow();
+  if (!answered) notePlace({answer: null, chose: null}); // the round may have gone on elsewhere
+  const turn = make('section', {className: 'turn'}, ...(card ? drawItem(card, position, again) : drawRoundEnd()));
+  if (card) turn.append(...(answered ? drawAnswer(card, chose) : askItem(card)));
   turn.addEventListener('click', e => e.detail > 1 && e.stopPropagation(), true); // a double tap would press the button that has just appeared
   turn.dataset.brokers = card?.brokers.join(' ') ?? '';
-  practice.el.replaceChildren(drawBrokers(), turn);
+  const list = Object.assign(button(say('All questions and search'), () => page.act.go('#questions/all'), 'go'), {id: 'all-questions'});
+  $('home').replaceChildren(drawHeading('#' + PRACTICE, list), make('div', {className: 'practice'}, drawBrokers(), turn));
   markTerms(turn);
   /** @type {HTMLElement} */ (turn.querySelector('.spoken') || turn.querySelector('h2')).focus({preventScroll: true});
 }
 
 /** Returns a switch for each broker. Each choice has a round of its own. */
 function drawBrokers() {
-  const {brokers} = practice;
+  const {brokers = []} = roundNow();
   /** @type {(text: string, on: boolean, then: string[]) => HTMLElement} */
-  const choice = (text, on, then) => Object.assign(button(text, () => continueRound(then.length < BROKERS.length ? then : [])), {ariaPressed: String(on)});
+  const choice = (text, on, then) => {
+    const choose = () => String(then) !== String(brokers) && continueRound({brokers: then.length < BROKERS.length ? then : [], resume: false});
+    return Object.assign(button(text, choose), {ariaPressed: String(on)});
+  };
   const toggled = (/** @type {string} */ broker) => BROKERS.filter(b => brokers.includes(b) !== (b === broker));
   const each = BROKERS.map(b => choice(systemTitle(b, b), brokers.includes(b), toggled(b)));
   return make('div', {className: 'filter', role: 'group', ariaLabel: say('Brokers to practise')}, choice(say('All'), !brokers.length, []), ...each);
 }
 
 /**
- * Returns a question or a claim, and its answer once the learner has asked for it.
- * @param {Card} card
+ * Returns the buttons that go on, each with its key: the space bar if there is one, and else their numbers.
+ * @param {HTMLElement[]} buttons
  */
-function drawItem(card) {
-  const {round} = practice;
-  const {again} = practice.step;
-  const position = say('%s of %s', round.done + 1, round.items.length);
-  const notes = [position, again && say('you missed this one before'), card.claim && local(card.claim.title)].filter(Boolean);
-  const asked = [
-    make('p', {className: 'position'}, notes.join(' · '), meter(round.done / round.items.length)),
-    make('h2', {tabIndex: -1, textContent: local(card.text)}),
-  ];
-  if (practice.revealed) return [...asked, ...drawAnswer(card)];
-
-  /** @type {(guess: number | null) => void} */
-  const reveal = guess => {
-    Object.assign(practice, {revealed: true, guess});
-    drawPractice();
-  };
-  if (card.claim) return [...asked, make('div', {className: 'ways moves'}, ...card.claim.choices.map((c, i) => button(local(c), () => reveal(i), 'go')))];
-  const hint = make('p', {className: 'hint', textContent: say('Answer aloud, as you would in an interview.')});
-  return [...asked, hint, make('div', {className: 'ways moves'}, button(say('Show the answer'), () => reveal(null), 'go primary'))];
+function drawMoves(...buttons) {
+  buttons.forEach((el, i) => {
+    el.ariaKeyShortcuts = buttons.length > 1 ? String(i + 1) : 'Space';
+    el.dataset.key = buttons.length > 1 ? String(i + 1) : say('Space');
+  });
+  return make('div', {className: 'ways moves'}, ...buttons);
 }
 
 /**
- * Returns the answer, its evidence and its follow-up, and the buttons that go on. For a claim, the choice has shown whether it was known.
+ * Presses the button of a key. A button or a link that has the focus keeps the space bar and Enter.
+ * @param {KeyboardEvent} e
+ */
+export function onPracticeKey(e) {
+  const confirms = [' ', 'Enter'].includes(e.key) && !(/** @type {Element} */ (e.target).matches('button, a, summary'));
+  const move = [...$('home').querySelectorAll('button')].find(el => el.ariaKeyShortcuts === (confirms ? 'Space' : e.key));
+  if (!move || e.ctrlKey || e.metaKey) return;
+  e.preventDefault();
+  if (!e.repeat) move.click();
+}
+
+/**
+ * Returns a question or a claim, below its place in the round.
+ * @param {Card} card
+ * @param {number} position from 1
+ * @param {boolean} [again] it has been missed before
+ */
+function drawItem(card, position, again) {
+  const total = roundNow().items.length;
+  const notes = [say('%s of %s', position, total), again && say('you missed this one before'), card.claim && local(card.claim.title)].filter(Boolean);
+  return [make('p', {className: 'position'}, notes.join(' · '), meter((position - 1) / total)), make('h2', {tabIndex: -1, textContent: local(card.text)})];
+}
+
+/**
+ * Returns what stands below an item until its answer is shown. The choice on a claim shows whether it was known, so it counts at once.
  * @param {Card} card
  */
-function drawAnswer(card) {
+function askItem({id, claim}) {
+  const at = roundNow().done + 1;
+  const choose = (/** @type {number} */ chose) => continueRound({item: id, at, known: chose === claim.right}, {answer: at, chose});
+  if (claim) return [drawMoves(...claim.choices.map((text, i) => button(local(text), () => choose(i), 'go')))];
+
+  const hint = make('p', {className: 'hint', textContent: say('Answer aloud, as you would in an interview.')});
+  const reveal = () => {
+    notePlace({answer: at});
+    drawPractice();
+  };
+  return [hint, drawMoves(button(say('Show the answer'), reveal, 'go primary'))];
+}
+
+/**
+ * Returns the answer, its evidence and its follow-up, and the buttons that go on.
+ * @param {Card} card
+ * @param {number} [chose] the choice that was made on a claim
+ */
+function drawAnswer(card, chose) {
   const spoken = make('div', {className: 'spoken', tabIndex: -1}, ...drawSpoken(card));
-  if (card.claim) spoken.prepend(make('p', {className: 'verdict', textContent: verdictOn(card.claim, practice.guess)}));
+  if (card.claim) spoken.prepend(make('p', {className: 'verdict', textContent: verdictOn(card.claim, chose)}));
 
   /** @type {(text: string, known: boolean, className: string) => HTMLElement} */
-  const answer = (text, known, className) => button(text, () => continueRound(practice.brokers, {item: card.id, known}), className);
+  const grade = (text, known, className) => button(text, () => continueRound({item: card.id, at: roundNow().done + 1, known}), className);
   const moves = card.claim
-    ? [answer(say('Next question'), practice.guess === card.claim.right, 'go primary')]
-    : [answer(say('I knew it'), true, 'go knew'), answer(say('I did not know it'), false, 'go missed')];
-  return [spoken, ...drawEvidence(card), ...(card.followUps || []).map(askFollowUp), make('div', {className: 'ways moves'}, ...moves)];
+    ? [button(say('Next question'), () => continueRound({}), 'go primary')]
+    : [grade(say('I knew it'), true, 'go knew'), grade(say('I did not know it'), false, 'go missed')];
+  return [spoken, ...drawEvidence(card), ...(card.followUps || []).map(askFollowUp), drawMoves(...moves)];
 }
 
 /**
@@ -180,8 +240,8 @@ function askFollowUp(followUp) {
 
 /** Returns the score of a round, and what to revisit. */
 function drawRoundEnd() {
-  const {revisit = [], mastered, total} = practice.step;
-  const asked = new Set(practice.round.items).size;
+  const {revisit = [], mastered, total} = practiceStep;
+  const asked = new Set(roundNow().items).size;
   const head = asked ? say('You knew %s of %s at the first attempt.', asked - revisit.length, asked) : say('Nothing is left to practise today.');
   const rows = revisit.map(card => {
     const title = card.claim ? make('span', {textContent: local(card.text)}) : linkQuestion(card);
@@ -190,11 +250,11 @@ function drawRoundEnd() {
     return make('li', {}, title, ...reply, ...lesson);
   });
   const list = [make('h3', {textContent: say('Revisit these; they return until you know them on a later day')}), make('ul', {className: 'revisit'}, ...rows)];
-  const next = button(say('Next round'), () => continueRound(practice.brokers, {next: true}), 'go primary');
+  const next = button(say('Next round'), () => continueRound({next: true}), 'go primary');
   return [
     make('h2', {tabIndex: -1, textContent: head}),
     make('p', {className: 'hint', textContent: say('Mastered so far: %s of %s questions and claims.', mastered, total)}),
     ...(rows.length ? list : []),
-    make('div', {className: 'ways moves'}, ...(asked ? [next] : [])),
+    drawMoves(...(asked ? [next] : [])),
   ];
 }

@@ -3,6 +3,7 @@
 import {say, local} from './words.js';
 import {page, make, button} from './page.js';
 import {HttpEngine} from './engine-http.js';
+import {drawFailure} from './failure.js';
 import {lessonNamed, lessonTitle, lessonRequest, offerTasks} from './lesson.js';
 import {showDecidingPicture} from './exhibits.js';
 import {verdictOn} from './sentences.js';
@@ -108,7 +109,7 @@ export function lessonFigure(q) {
       figure.after(make('details', {}, make('summary', {textContent: say('In an interview')}), make('p', {textContent: local(answer.lesson.interview)})));
     } catch (e) {
       lessonRuns.delete(q.lesson);
-      figure.replaceChildren(say('The engine is not responding: %s', e.message));
+      figure.replaceChildren(drawFailure(e, () => figure.replaceWith(lessonFigure(q))));
     }
   };
   fill();

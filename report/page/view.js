@@ -14,6 +14,8 @@ import {endingButtons} from './ending.js';
 import {seedNotes, showBlocks} from './seeds.js';
 import {markStudied} from './progress.js';
 import {showLegend} from './legend.js';
+import {notePlace} from './router.js';
+import {placeInRun} from './clock.js';
 import {markTerms} from './terms.js';
 
 const track = new Track($('track'), t => page.act.drag(t));
@@ -48,7 +50,8 @@ function speak() {
   if (page.answer?.lesson) scrollTo(0, 0);
   showExhibit(s.stop, s.on[0], ended && lessonNow() ? lessonSummary() : []);
   for (const el of [$('say'), ...$('exhibit').querySelectorAll('.summary, .step-key')]) markTerms(el);
-  if (ended && page.asked.scenario) markStudied(page.asked.lesson || page.asked.scenario);
+  const isExperiment = page.asked.lesson && page.asked.edits.length;
+  if (ended && page.asked.scenario && !isExperiment) markStudied(page.asked.lesson || page.asked.scenario);
   buttonOf('onward').disabled = !stopped;
   setText($('onward'), continueText());
 }
@@ -244,6 +247,7 @@ function reserveHeadline() {
 export function draw() {
   if (!page.rooms.length || !track.u) return;
   speak();
+  if (!document.body.matches('.at-home')) notePlace(placeInRun());
   page.arriving = false;
   const over = !page.live && page.t >= page.end;
   page.revealed ||= over;

@@ -86,6 +86,7 @@ func (l *learner) answer(item study.Item, known bool) {
 			choice = 1 - choice
 		}
 		l.activate(fmt.Sprintf(".moves button:nth-child(%d)", choice+1))
+		l.await(".verdict") // it waits until the choice is recorded
 		require.Contains(t, l.texts(".spoken"), item.Claim.Note.In(l.lang))
 		l.activate(".spoken ~ .moves button")
 		return
