@@ -73,6 +73,8 @@ type Options struct {
 	Profiles []string
 	// Ignore has the IDs of checks and omissions that are not to be reported; see Ignorable and Reading.Ignored.
 	Ignore []string
+	// SkipUnused leaves out the warning of a file from which nothing was taken. To find those, the others are read several times.
+	SkipUnused bool
 }
 
 // Inventory is what the files describe.

@@ -43,7 +43,9 @@ func (r *reader) accountForFiles(files []File, opt Options, clusters []*Cluster)
 		}
 	}
 	cited := r.citedFiles()
-	search(slices.DeleteFunc(slices.Clone(r.Files.Given), func(f source.File) bool { return cited[filepath.Clean(f.At.File)] || declaresOnly(f) }))
+	search(slices.DeleteFunc(slices.Clone(r.Files.Given), func(f source.File) bool {
+		return cited[filepath.Clean(f.At.File)] || declaresOnly(f) || (opt.SkipUnused && !r.maySetUp(f))
+	}))
 	name := func(f source.File, why i18n.Msg) {
 		if r.maySetUp(f) {
 			r.Log.Unread("", f.At, "", why)

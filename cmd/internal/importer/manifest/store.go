@@ -159,7 +159,9 @@ func (r *Store) ResourcesIn(folder string) []*source.Tree {
 		if ending := path.Ext(name); given || (ending != ".yaml" && ending != ".yml") {
 			continue
 		}
-		if f := r.Files.FromDisk(source.Resolve(by, name)); len(f.Text) < source.MaxNeighbour {
+		f := r.Files.FromDisk(source.Resolve(by, name))
+		mayHaveResource := strings.Contains(f.Text, "kind") || strings.HasPrefix(name, "kustomization.")
+		if mayHaveResource && len(f.Text) < source.MaxNeighbour {
 			for _, t := range r.Log.Quiet().ReadYAML(f.Text, f.At) {
 				out = append(append(out, t), t.Items("items")...)
 			}

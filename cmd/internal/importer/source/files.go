@@ -36,13 +36,14 @@ type Files struct {
 	Refusals  map[string]Refusal // by path
 
 	log      *Log
-	searches int // that are under way; see Searching
+	searches int              // that are under way; see Searching
+	parsed   map[string]*Tree // by path; see YamlAt
 }
 
 // NewFiles returns files that report to a log.
 func NewFiles(access Access, log *Log) *Files {
 	return &Files{Access: access, log: log, Used: map[Place]bool{}, Disk: map[string]File{}, CRLF: map[string]bool{},
-		Included: map[string]bool{}, StandsFor: map[Place]string{}, Refusals: map[string]Refusal{}}
+		Included: map[string]bool{}, StandsFor: map[Place]string{}, Refusals: map[string]Refusal{}, parsed: map[string]*Tree{}}
 }
 
 // Trial returns the same files with a record of their use that is separate.
@@ -50,6 +51,7 @@ func (fs *Files) Trial(log *Log) *Files {
 	log.Extents = fs.log.Extents
 	out := NewFiles(fs.Access, log)
 	out.Given, out.Disk, out.CRLF = fs.Given, fs.Disk, fs.CRLF
+	out.parsed = fs.parsed
 	return out
 }
 
@@ -240,7 +242,17 @@ func SameFile(a, b string) bool {
 // YamlAt returns the first document of a file that no argument names; nil if it is missing or broken.
 func (fs *Files) YamlAt(by Place, name string) *Tree {
 	f := fs.FromDisk(Resolve(by, name))
-	return cmp.Or(fs.log.Quiet().ReadYAML(f.Text, f.At)...)
+	if f.At.IsZero() {
+		return nil
+	}
+
+	if _, isParsed := fs.parsed[f.At.File]; !isParsed {
+		fs.parsed[f.At.File] = cmp.Or(fs.log.Quiet().ReadYAML(f.Text, f.At)...)
+	}
+	if t := fs.parsed[f.At.File]; t != nil {
+		return t.Clone() // readers mark what they have read
+	}
+	return nil
 }
 
 // MaxNeighbour limits the bytes of a file that a search reads; larger ones install operators.

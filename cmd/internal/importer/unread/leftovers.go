@@ -70,6 +70,9 @@ var (
 
 // AccountForStatements names, for each file and product, the first statement of which nothing was read or said.
 func (r *Accountant) AccountForStatements(products []string) {
+	if len(products) == 0 {
+		return
+	}
 	for i, f := range slices.Concat(r.Files.Given, r.setupFiles()) {
 		why := i18n.Msg("this defines or changes topics, queues, policies or settings and was not read; if it applies to this cluster, pass this file too")
 		if i < len(r.Files.Given) {
@@ -198,11 +201,16 @@ func (s *setupSearch) visit(by source.Place, folder string, depth int) {
 				s.visit(by, file, depth-1)
 			}
 		case runnableName.MatchString(name) && s.first(source.Resolve(by, file)):
-			if f := s.files.FromDisk(source.Resolve(by, file)); len(f.Text) < source.MaxNeighbour && !isOtherDeployment(f) {
+			if f := s.files.FromDisk(source.Resolve(by, file)); len(f.Text) < source.MaxNeighbour && mayHaveStatement(f) && !isOtherDeployment(f) {
 				s.found = append(s.found, f)
 			}
 		}
 	}
+}
+
+// mayHaveStatement is much quicker than the patterns.
+func mayHaveStatement(f source.File) bool {
+	return slices.ContainsFunc(statements, func(s statement) bool { return strings.Contains(f.Text, s.word) })
 }
 
 // isOtherDeployment applies otherDeployment. A script that embeds a Compose file is one only with the image of a server.
