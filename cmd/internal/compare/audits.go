@@ -8,6 +8,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/audit"
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/cmd/internal/importer/inputs"
 	"github.com/mqsim/mqsim/gate"
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
@@ -53,6 +54,9 @@ func (ch *Change) auditSides(ctx context.Context) (*gatedAudits, error) {
 		}
 	}
 	pairClusters(base, now, before, after)
+	if err := ch.checkLimit(after); err != nil {
+		return nil, err
+	}
 
 	current, err := ch.auditWorkTree(ctx, after)
 	if err != nil {
@@ -74,6 +78,42 @@ func (ch *Change) auditSides(ctx context.Context) (*gatedAudits, error) {
 		}
 	}
 	return audits, cmp.Or(ctx.Err(), now.tree.Err)
+}
+
+// showsAudits reports whether a report has the audits of all clusters of the work tree.
+func (o *Options) showsAudits() bool {
+	return slices.ContainsFunc(o.Formats, func(format string) bool { return strings.HasPrefix(format, "audit-") })
+}
+
+// checkLimit refuses a path in which too many deployed clusters would be simulated: those that have changed, or all if a report shows them.
+func (ch *Change) checkLimit(after []*gatedCluster) error {
+	showsAll := ch.opt.showsAudits() || slices.Contains(ch.opt.Formats, failureHistory) || slices.Contains(ch.opt.Formats, rateHistory)
+	for _, path := range ch.opt.Paths {
+		folder := strings.TrimSuffix(ch.now.nameFiles(path), "/") + "/"
+		simulated := slices.DeleteFunc(slices.Clone(after), func(c *gatedCluster) bool {
+			isBelow := strings.HasPrefix(c.source.Path+"/", folder)
+			return !isBelow || c.Scenario != "" || (!showsAll && !c.hasChanged())
+		})
+
+		switch {
+		case len(simulated) <= inputs.MaxClusters:
+		case showsAll:
+			return inputs.RefuseClusters(path, simulated[0].Cluster)
+		default:
+			return refuse("more than %d clusters have changed in %s, such as %s; pass a subdirectory or files", inputs.MaxClusters, path, simulated[0].audit.Name)
+		}
+	}
+	return nil
+}
+
+// hasChanged reports whether the cluster's failures or its rates need simulations.
+func (c *gatedCluster) hasChanged() bool {
+	if !c.isEqual {
+		return true
+	}
+	before, _ := writeSteady(c.pair.Cluster, c.Cluster)
+	after, _ := writeSteady(c.Cluster, c.pair.Cluster)
+	return before.String() != after.String()
 }
 
 // needFixes reports whether the gate cannot judge without the fixes of the revision.
@@ -101,8 +141,7 @@ func collectSides(base *side, before, after []*gatedCluster, current *audit.Repo
 
 // auditWorkTree simulates the clusters that have changed, or all. The gate keeps the outline of an equal one, so that no report changes its verdict.
 func (ch *Change) auditWorkTree(ctx context.Context, after []*gatedCluster) (*audit.Report, error) {
-	isShown := slices.ContainsFunc(ch.opt.Formats, func(format string) bool { return strings.HasPrefix(format, "audit-") })
-	chosen := slices.DeleteFunc(slices.Clone(after), func(c *gatedCluster) bool { return c.isEqual && !isShown })
+	chosen := slices.DeleteFunc(slices.Clone(after), func(c *gatedCluster) bool { return c.isEqual && !ch.opt.showsAudits() })
 	var clusters []*importer.Cluster
 	for _, c := range chosen {
 		clusters = append(clusters, c.Cluster)

@@ -22,6 +22,7 @@ import (
 // side is what the paths describe in one of the two.
 type side struct {
 	reading    importer.Options
+	memo       *inputs.Memo // of both sides
 	tree       *git.Tree
 	isRevision bool
 	clusters   []*importer.Cluster
@@ -75,9 +76,11 @@ func (ch *Change) readSides() error {
 		return err
 	}
 	disk.Ignore = ch.opt.Audit.Ignore
+	disk.SkipUnused = !ch.opt.showsAudits()
 	disk.Open = ch.opt.Files.Watch(disk.Open)
-	base := &side{reading: tree.Overlay(disk), tree: tree, isRevision: true, groups: map[string][]string{}}
-	now := &side{reading: disk, tree: tree, groups: map[string][]string{}}
+	memo := new(inputs.Memo)
+	base := &side{reading: inputs.Cache(tree.Overlay(disk)), memo: memo, tree: tree, isRevision: true, groups: map[string][]string{}}
+	now := &side{reading: inputs.Cache(disk), memo: memo, tree: tree, groups: map[string][]string{}}
 	ch.base, ch.now = base, now
 
 	var earlier []string
@@ -117,23 +120,30 @@ func (s *side) has(path string) bool {
 	return notFolder == nil || !errors.Is(notFile, fs.ErrNotExist)
 }
 
-// read reads each directory and each scenario by itself, and the other files together. It passes over missing paths.
+// read reads each directory and each scenario by itself. The other files join the clusters that they belong to, or else are read together.
+// It passes over missing paths.
 func (s *side) read(paths []string, checkSize func([]*scenarios.Scenario) error) {
 	var files []importer.File
-	var names, written []string
+	var dirs, written []string
 	for i, path := range paths {
 		data, err := s.reading.Open(path)
 		switch {
 		case slices.Index(paths, path) < i || !s.has(path): // after a rename, two paths can lead to one file
 		case errors.Is(err, fs.ErrNotExist):
-			written = append(written, s.readDirectory(path, len(paths) > 1)...)
+			dirs = append(dirs, path)
 		case err != nil:
 			s.noteFailure(refuse("%s: %w", path, err), path)
 		case inputs.IsScenario(data):
 			written = append(written, filepath.Clean(path))
 		default:
-			files, names = append(files, importer.File{Name: path, Data: data}), append(names, path)
+			files = append(files, importer.File{Name: path, Data: data})
 		}
+	}
+
+	all, files := inputs.FindAll(dirs, files, s.reading, s.memo)
+	for i, found := range all {
+		s.addDirectory(dirs[i], found, len(paths) > 1)
+		written = append(written, found.Scenarios...)
 	}
 
 	slices.Sort(written)
@@ -142,11 +152,19 @@ func (s *side) read(paths []string, checkSize func([]*scenarios.Scenario) error)
 			s.noteFailure(err, name)
 		}
 	}
-	if len(files) == 0 {
-		return
+	if len(files) > 0 {
+		s.readFiles(files)
+	}
+}
+
+// readFiles adds the clusters of one deployment.
+func (s *side) readFiles(files []importer.File) {
+	var names []string
+	for _, f := range files {
+		names = append(names, f.Name)
 	}
 
-	inv, err := importer.Read(files, s.reading)
+	inv, err := s.memo.Read(files, s.reading)
 	_, isProblem := errors.AsType[scenarios.Problems](err)
 	switch {
 	case err == nil:
@@ -160,14 +178,12 @@ func (s *side) read(paths []string, checkSize func([]*scenarios.Scenario) error)
 	}
 }
 
-// readDirectory adds the deployments below a directory, and returns the files of its scenarios.
-func (s *side) readDirectory(dir string, amongOthers bool) []string {
-	found, err := inputs.Find(dir, s.reading)
-	if len(found.Refused) == 0 { // the files have no broker
-		err = nil
-	}
+// addDirectory adds the deployments below a directory.
+func (s *side) addDirectory(dir string, found inputs.Found, amongOthers bool) {
 	s.bugs = errors.Join(s.bugs, inputs.JoinCrashes(found.Crashes))
-	s.noteFailure(cmp.Or(found.CheckLimit(dir), err), found.Refused...)
+	if len(found.Refused) > 0 { // otherwise the problems only say that the files have no broker
+		s.noteFailure(found.Problems.Err(), found.Refused...)
+	}
 	maps.Copy(s.groups, found.Groups)
 	s.unread = append(s.unread, found.Unread...)
 
@@ -177,7 +193,6 @@ func (s *side) readDirectory(dir string, amongOthers bool) []string {
 	for _, d := range found.Deployments {
 		s.add(d.Clusters, d.Name)
 	}
-	return found.Scenarios
 }
 
 // readScenario adds the runs of a scenario, and the clusters of its systems.

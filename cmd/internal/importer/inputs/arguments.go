@@ -1,7 +1,6 @@
 package inputs
 
 import (
-	"cmp"
 	"errors"
 	"os"
 	"path/filepath"
@@ -90,15 +89,15 @@ func readDirectory(dir string, opt importer.Options) (Given, error) {
 
 	absolute, err := filepath.Abs(dir)
 	g.Named = []importer.File{{Name: absolute}}
-	return g, cmp.Or(found.CheckLimit(dir), err)
+	if len(found.Clusters) > MaxClusters {
+		err = RefuseClusters(dir, found.Clusters[0])
+	}
+	return g, err
 }
 
-// CheckLimit refuses a directory with more clusters than are worth auditing.
-func (f *Found) CheckLimit(dir string) error {
-	if len(f.Clusters) <= maxClusters {
-		return nil
-	}
-	return refuse("%s has more than %d clusters, such as %s; pass a subdirectory or files", dir, maxClusters, result.Plain(f.Clusters[0].Title))
+// RefuseClusters returns the error of a directory with more than MaxClusters.
+func RefuseClusters(dir string, example *importer.Cluster) error {
+	return refuse("%s has more than %d clusters, such as %s; pass a subdirectory or files", dir, MaxClusters, result.Plain(example.Title))
 }
 
 // JoinCrashes returns the errors of all crashes, or nil.

@@ -3,13 +3,15 @@
 //
 // The importer reads the files of one deployment together, whereas a repository often has several: one for development
 // and one for production, say. This package groups the files by their format (formats.go, walk.go) and reads each group
-// by itself. A file that an earlier group has used is not read again.
+// by itself. A file that an earlier group has used is not read again. A comparison reads several paths beside each other (join.go),
+// and in two trees (memo.go).
 package inputs
 
 import (
 	"bytes"
 	"cmp"
 	"errors"
+	"math"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -30,29 +32,37 @@ var (
 	settingsFile = lazyregexp.New(`\.(properties|conf|config|cfg)$`)
 )
 
-// maxClusters is the most clusters that are worth finding, because the audit of each takes seconds. The search ends soon after it.
-const maxClusters = 20
+// MaxClusters is the most clusters of a directory that one command simulates, because the audit of each takes seconds.
+const MaxClusters = 20
+
+// unlimited is the limit of a search that finds all deployments.
+const unlimited = math.MaxInt
 
 // deployment is a group of files that are read together.
 type deployment struct {
 	format *format
 	name   string // of its file or folder
 	files  []importer.File
+	// included are the resources of a kustomization, which are no candidates themselves.
+	included []importer.File
 	importer.Inventory
 }
 
-// search is the state of one call of Clusters.
+// search is the state of the reading of one directory.
 type search struct {
-	opt        importer.Options
-	candidates []*deployment
-	strays     []string            // files of no format that mention a deciding setting
-	claimed    map[string]bool     // files, and patterns for modules, that belong to a deployment which names them
-	listed     map[string][]string // those of them that each kustomization lists
-	unplaced   [][]importer.File   // the files of each deployment without a broker
-	profiled   map[string]bool     // the files of Spring Boot beside which that of a profile mentions a broker
-	leftOut    importer.Reading
-	problems   scenarios.Problems
-	found      Found
+	opt         importer.Options
+	memo        *Memo
+	candidates  []*deployment
+	deployments []*deployment       // the candidates that define servers
+	serverless  []*deployment       // those that describe only topics, queues or clients
+	strays      []string            // files of no format that mention a deciding setting
+	claimed     map[string]bool     // files, and patterns for modules, that belong to a deployment which names them
+	listed      map[string][]string // those of them that each kustomization lists
+	unplaced    [][]importer.File   // the files of each deployment without a broker
+	profiled    map[string]bool     // the files of Spring Boot beside which that of a profile mentions a broker
+	leftOut     importer.Reading
+	problems    scenarios.Problems
+	found       Found
 }
 
 // Crash is a deployment that could not be read because of a bug of mqsim.
@@ -85,17 +95,32 @@ type Found struct {
 	Groups map[string][]string
 	// Scenarios are the scenarios of mqsim in the directory, which are not read.
 	Scenarios []string
+	// Problems are those of the files, if no cluster was found.
+	Problems scenarios.Problems
 }
 
 // Find reads the files below a directory with opt.Open and opt.List. If it finds no cluster, the error has the problems of
-// the files, if any. A bug of mqsim in one deployment does not keep the others from being read.
+// the files, if any. A bug of mqsim in one deployment does not keep the others from being read. The search ends soon after MaxClusters.
 func Find(dir string, opt importer.Options) (Found, error) {
-	s := &search{opt: opt, claimed: map[string]bool{}, listed: map[string][]string{}, profiled: map[string]bool{},
+	s := newSearch(dir, Cache(opt), new(Memo))
+	s.readCandidates(MaxClusters)
+	s.attachParts()
+	found := s.finish()
+	return found, found.Problems.Err()
+}
+
+// newSearch collects the candidates of a directory.
+func newSearch(dir string, opt importer.Options, memo *Memo) *search {
+	s := &search{opt: opt, memo: memo, claimed: map[string]bool{}, listed: map[string][]string{}, profiled: map[string]bool{},
 		found: Found{Groups: map[string][]string{}}}
 	s.walk(filepath.Clean(dir))
-	deployments := s.readCandidates()
+	return s
+}
+
+// finish names what was left out, and returns the result.
+func (s *search) finish() Found {
 	for _, files := range s.unplaced {
-		s.leaveUnplacedOut(files, deployments)
+		s.leaveUnplacedOut(files)
 	}
 	for _, name := range s.strays {
 		if !s.claimed[name] {
@@ -103,9 +128,9 @@ func Find(dir string, opt importer.Options) (Found, error) {
 		}
 	}
 	found := s.found
-	for _, d := range deployments {
+	for _, d := range s.deployments {
 		for _, c := range d.Clusters {
-			if len(deployments) > 1 {
+			if len(s.deployments) > 1 {
 				c.Title = d.title(c)
 			}
 			r := &c.Reading
@@ -116,13 +141,14 @@ func Find(dir string, opt importer.Options) (Found, error) {
 		found.Inventory.Add(&d.Inventory)
 	}
 	if len(found.Clusters) == 0 {
-		return found, s.problems.Err()
+		found.Problems = s.problems
+		return found
 	}
 	for _, o := range s.leftOut.Unread {
 		text := i18n.Textf("not read: %s", o.Why)
 		found.Inventory.Warnings = append(found.Inventory.Warnings, scenarios.Problem{File: o.At.File, Line: 1, Col: 1, Text: text})
 	}
-	return found, nil
+	return found
 }
 
 const unplaced i18n.Msg = "the deployment to which this belongs was not determined; pass it together with the files of its cluster"
@@ -135,10 +161,9 @@ func (d *deployment) title(c *importer.Cluster) string {
 	return c.Title + " (" + d.name + ")"
 }
 
-// readCandidates returns those that describe a cluster.
-func (s *search) readCandidates() (found []*deployment) {
+// readCandidates reads them until more than limit have servers.
+func (s *search) readCandidates(limit int) {
 	slices.SortStableFunc(s.candidates, func(a, b *deployment) int { return slices.Index(formats, a.format) - slices.Index(formats, b.format) })
-	var serverless []*deployment
 	for _, d := range s.candidates {
 		if d.format.unit != eachChart {
 			d.files = slices.DeleteFunc(d.files, func(f importer.File) bool { return s.isClaimed(f.Name) })
@@ -148,18 +173,14 @@ func (s *search) readCandidates() (found []*deployment) {
 		switch {
 		case len(d.files) == 0 || !relevant || !s.read(d):
 		case slices.ContainsFunc(d.Clusters, hasServers):
-			found = append(found, d)
-			if len(found) > maxClusters {
-				return found
+			s.deployments = append(s.deployments, d)
+			if len(s.deployments) > limit {
+				return
 			}
 		default:
-			serverless = append(serverless, d)
+			s.serverless = append(s.serverless, d)
 		}
 	}
-	for _, d := range serverless {
-		found = s.attach(d, found)
-	}
-	return found
 }
 
 func (d *deployment) mentions(word *lazyregexp.Regexp) bool {
@@ -187,29 +208,42 @@ func hasServers(c *importer.Cluster) bool {
 	})
 }
 
-// attach adds files that describe only topics, queues or clients to the deployment of their broker, if there is just one.
-func (s *search) attach(part *deployment, found []*deployment) []*deployment {
-	owners := slices.DeleteFunc(slices.Clone(found), func(d *deployment) bool {
-		return !slices.ContainsFunc(d.Clusters, func(c *importer.Cluster) bool { return c.Model == part.Clusters[0].Model })
-	})
-	switch len(owners) {
-	case 0:
-		return append(found, part)
-	case 1:
-		if both := (&deployment{name: part.name, files: slices.Concat(owners[0].files, part.files)}); s.read(both) {
-			owners[0].files, owners[0].Inventory = both.files, both.Inventory
+// attachParts adds files that describe only topics, queues or clients to the deployment of their broker, if there is just one.
+func (s *search) attachParts() {
+	for _, part := range s.serverless {
+		switch owners := s.findOwners(part.Clusters[0].Model); len(owners) {
+		case 0:
+			s.deployments = append(s.deployments, part)
+		case 1:
+			s.extend(owners[0], part.files)
+		default:
+			files := slices.Clone(part.files)
+			for _, name := range citedFiles(part.Clusters) { // such as those of profiles
+				files = appendFile(files, name)
+			}
+			for _, o := range part.Clusters[0].Reading.Unread {
+				files = appendFile(files, o.At.File)
+			}
+			s.leaveGroupOut(cmp.Or(part.Clusters[0].At.File, part.files[0].Name), files, i18n.T(unplaced))
 		}
-	default:
-		files := slices.Clone(part.files)
-		for _, name := range citedFiles(part.Clusters) { // such as those of profiles
-			files = appendFile(files, name)
-		}
-		for _, o := range part.Clusters[0].Reading.Unread {
-			files = appendFile(files, o.At.File)
-		}
-		s.leaveGroupOut(cmp.Or(part.Clusters[0].At.File, part.files[0].Name), files, i18n.T(unplaced))
 	}
-	return found
+}
+
+// findOwners returns the deployments that have a cluster of a broker.
+func (s *search) findOwners(model string) []*deployment {
+	return slices.DeleteFunc(slices.Clone(s.deployments), func(d *deployment) bool {
+		return !slices.ContainsFunc(d.Clusters, func(c *importer.Cluster) bool { return c.Model == model })
+	})
+}
+
+// extend reads a deployment again with further files, and reports whether that gave a cluster. Otherwise it stays as it was.
+func (s *search) extend(d *deployment, files []importer.File) bool {
+	both := &deployment{name: files[0].Name, files: slices.Concat(d.files, files)}
+	if !s.read(both) {
+		return false
+	}
+	d.files, d.Inventory = both.files, both.Inventory
+	return true
 }
 
 func appendFile(files []importer.File, name string) []importer.File {
@@ -222,7 +256,6 @@ func appendFile(files []importer.File, name string) []importer.File {
 // read imports a deployment, and reports whether it has a cluster.
 func (s *search) read(d *deployment) bool {
 	var mounted []string
-	var included []importer.File // the resources of a kustomization, which are no candidates themselves
 	listed := s.listResources(d.files)
 	opt := s.opt
 	opt.Open = func(name string) ([]byte, error) {
@@ -230,11 +263,11 @@ func (s *search) read(d *deployment) bool {
 		if settingsFile.MatchString(name) && d.names(name) {
 			mounted = append(mounted, name)
 		} else if err == nil && listed[filepath.Clean(name)] {
-			included = append(included, importer.File{Name: name, Data: data})
+			d.included = append(d.included, importer.File{Name: name, Data: data})
 		}
 		return data, err
 	}
-	inv, err := importer.Read(d.files, opt)
+	inv, err := s.memo.Read(d.files, opt)
 	problems, refused := errors.AsType[scenarios.Problems](err)
 	s.problems = append(s.problems, problems...)
 	if err != nil && (!refused || !inv.NoBroker) {
@@ -243,7 +276,7 @@ func (s *search) read(d *deployment) bool {
 		}
 	}
 
-	whole := slices.Concat(d.files, included)
+	whole := slices.Concat(d.files, d.included)
 	switch first := d.files[0].Name; {
 	case err != nil && !refused:
 		s.found.Crashes = append(s.found.Crashes, Crash{d.name, importer.Place{File: first}, err})
@@ -316,10 +349,9 @@ func (s *search) leaveGroupOut(name string, files []importer.File, why i18n.Text
 }
 
 // leaveUnplacedOut notes the files of a deployment without a broker that may configure another one's, unless that has read them.
-func (s *search) leaveUnplacedOut(files []importer.File, found []*deployment) {
+func (s *search) leaveUnplacedOut(files []importer.File) {
 	related := slices.DeleteFunc(slices.Clone(files), func(f importer.File) bool {
-		isRead := slices.ContainsFunc(found, func(d *deployment) bool { return slices.Contains(d.Clusters[0].Reading.Files, f.Name) })
-		return isRead || (!mentions(f, decidingSetting) && !mentions(f, brokerWord))
+		return s.hasRead(f.Name) || (!mentions(f, decidingSetting) && !mentions(f, brokerWord))
 	})
 	if !(&deployment{files: related}).mentions(decidingSetting) {
 		s.leftOut.Skipped = append(s.leftOut.Skipped, importer.Omission{Name: files[0].Name, Why: i18n.T("no broker was found in the files")})

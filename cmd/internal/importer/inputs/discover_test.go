@@ -95,13 +95,13 @@ func TestWhatIsLeftOutIsNamed(t *testing.T) {
 
 func TestSearchEndsAfterTheLimit(t *testing.T) {
 	var files []string
-	for i := range 2 * maxClusters {
+	for i := range 2 * MaxClusters {
 		files = append(files, fmt.Sprint(i, "/server.properties"), properties)
 	}
 	found, err := Find(".", optionsFor(files...))
 	clusters := found.Clusters
 	require.NoError(t, err)
-	require.Len(t, clusters, maxClusters+1)
+	require.Len(t, clusters, MaxClusters+1)
 }
 
 func TestClientsJoinTheirBroker(t *testing.T) {
