@@ -14,7 +14,9 @@ const canHoldFocus = el => !!el?.checkVisibility({visibilityProperty: true}) && 
 /** Moves the focus on if its element has been removed, hidden or disabled: to the element that replaces it, or else to the screen's heading. */
 function rescueFocus() {
   const holder = document.activeElement === document.body ? lastFocused : document.activeElement; // a click on plain text is no loss
-  if (canHoldFocus(holder) || !document.hasFocus()) return;
+  const isInIdleFrame = window !== top && !document.hasFocus(); // as in a report, whose reader is elsewhere
+  if (canHoldFocus(holder) || isInIdleFrame) return;
+
   const scope = theDialog().open ? theDialog() : document;
   const selectors = theDialog().open ? ['button'] : FOCUS_REFUGES;
   const successor = lastFocused?.id ? ['#' + CSS.escape(lastFocused.id)] : [];
@@ -37,7 +39,6 @@ function closePopup(e) {
 
 export function watchFocus() {
   addEventListener('keydown', closePopup, true);
-  addEventListener('focus', rescueFocus);
   addEventListener('focusin', e => {
     lastFocused = /** @type {HTMLElement} */ (e.target);
     if (!menu.el.contains(lastFocused)) menu.close();
