@@ -53,11 +53,14 @@ func ReplyTo(question string) (r Reply) {
 // About returns a question as a user means it who has chosen a broker, or none (""), and the broker to which the answers keep.
 // A broker or a card that the question names outranks the choice.
 func About(question, chosen string) (meant, broker string) {
-	if c := Named(question); c != nil && c.Covers(chosen) {
-		return question, chosen
-	}
-	if chosen == "" || len(BrokersIn(question)) > 0 || Named(question) != nil {
+	named := Named(question)
+	switch {
+	case chosen == "" || len(BrokersIn(question)) > 0:
 		return question, OnlyBrokerIn(question)
+	case named != nil && !named.Covers(chosen):
+		return question, ""
+	case named != nil || len(matchCards(question).cards) == 0: // the broker's name alone would find a card for any question
+		return question, chosen
 	}
 	return chosen + " " + question, chosen
 }

@@ -154,6 +154,7 @@ func TestTheSearchKeepsToTheChosenBroker(t *testing.T) {
 	}
 
 	assert.Equal(t, newCard(study.Lookup("M08"), "rabbitmq").Answer, Explain("M08", "rabbitmq").Answers[0].Answer)
+	assert.Empty(t, Explain("what is the best laptop", "kafka").Answers)
 	assert.Equal(t, "K05", Explain("k5", "rabbitmq").Answers[0].ID, "a named card outranks the choice")
 	assert.Equal(t, "M07", Explain("why is kafka fast", "rabbitmq").Answers[0].ID, "and so does a named broker")
 }

@@ -18,6 +18,8 @@ type lexicon struct {
 	// phrases holds each phrase and each beginning of one, with its words written together.
 	phrases map[string]phrase
 	weights map[string]float64
+	// wider holds the term that a narrower one implies.
+	wider map[string]string
 	// words counts the English words of the phrases.
 	words map[string]int
 }
@@ -35,7 +37,7 @@ const stopTerm = "-"
 const defaultWeight = 3
 
 var vocabulary = sync.OnceValue(func() *lexicon {
-	v := &lexicon{map[string]phrase{}, map[string]float64{}, map[string]int{}}
+	v := &lexicon{map[string]phrase{}, map[string]float64{}, map[string]string{}, map[string]int{}}
 	weight := 0.0
 	for line := range strings.Lines(vocabularyText) {
 		if strings.HasPrefix(line, "[") {
@@ -45,7 +47,8 @@ var vocabulary = sync.OnceValue(func() *lexicon {
 		if !ok || line[0] == '#' {
 			continue
 		}
-		v.weights[term] = weight
+		term, wider, _ := strings.Cut(term, " < ")
+		v.weights[term], v.wider[term] = weight, wider
 		for _, text := range append(strings.Split(phrases, ", "), term) {
 			words := parts(text)
 			for _, w := range words {
@@ -84,7 +87,7 @@ func (v *lexicon) longestPhrase(words []string) (term string, n int) {
 func terms(words []string) []string {
 	var out []string
 	add := func(term string) {
-		if term != stopTerm && !slices.Contains(out, term) {
+		if term != "" && term != stopTerm && !slices.Contains(out, term) {
 			out = append(out, term)
 		}
 	}
@@ -96,6 +99,7 @@ func terms(words []string) []string {
 		switch w := words[0]; {
 		case n > 0:
 			add(term)
+			add(vocabulary().wider[term])
 		case han(w) && previous == "":
 			pending = w
 		case han(w):
@@ -119,6 +123,8 @@ func allConcepts(words []string) []string {
 		previous = ""
 		switch {
 		case term == stopTerm:
+		case v.wider[term] != "":
+			out = append(out, term, v.wider[term])
 		case n > 0:
 			out = append(out, term)
 		case han(w):
