@@ -37,7 +37,8 @@ func termIn(sentence string) *Term {
 	brokers := BrokersIn(sentence)
 	for _, singular := range []string{name, strings.TrimSuffix(name, "s"), strings.TrimSuffix(name, "es")} {
 		for _, t := range Terms() {
-			if t.isWritten(singular) && t.appliesTo(brokers) {
+			applies := func(broker string) bool { return t.appliesTo(broker, singular) }
+			if t.isWritten(singular) && (len(brokers) == 0 || slices.ContainsFunc(brokers, applies)) {
 				return t
 			}
 		}
@@ -45,16 +46,18 @@ func termIn(sentence string) *Term {
 	return nil
 }
 
-func (t *Term) isWritten(name string) bool {
-	return slices.ContainsFunc(t.Forms, func(form string) bool { return strings.EqualFold(width.Fold.String(form), name) })
+func (t *Term) isWritten(name string) bool { return hasForm(t.Forms, name) }
+
+func hasForm(forms []string, name string) bool {
+	return slices.ContainsFunc(forms, func(form string) bool { return strings.EqualFold(width.Fold.String(form), name) })
 }
 
-// appliesTo reports whether the term has its meaning in a question that names these brokers, or none.
-func (t *Term) appliesTo(brokers []string) bool {
-	if len(brokers) == 0 {
-		return true
+// appliesTo reports whether a form has the term's meaning for a broker.
+func (t *Term) appliesTo(broker, form string) bool {
+	if t.Unless != "" && hasForm(t.Ambiguous, form) && regexp.MustCompile("(?i)"+t.Unless).MatchString(broker) {
+		return false
 	}
-	return t.Broker == "" || slices.Contains(brokers, t.Broker)
+	return t.Broker == "" || t.Broker == broker
 }
 
 // define returns the matches for a question about a term. An answer of the search stays only if the card is known to be about

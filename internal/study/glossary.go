@@ -20,11 +20,11 @@ type Term struct {
 	// Everyday are the forms that texts often use in another sense, which nothing around them gives away. The page does not mark them.
 	Everyday []string `json:"everyday,omitempty"`
 	// Ambiguous are words with several meanings. They have this one in a sentence that matches If and not Unless. Both are regular
-	// expressions that ignore case, and see the sentence together with the broker that its text is about.
+	// expressions that ignore case. They see the sentence with the word between < and >, followed by the broker that its text is about.
 	Ambiguous []string `json:"ambiguous,omitempty"`
 	If        string   `json:"if,omitempty"`
 	Unless    string   `json:"unless,omitempty"`
-	// Broker is the one whose term this is, or "".
+	// Broker is the one whose term this is, or "". The page does not mark the term in a sentence about other brokers.
 	Broker string `json:"broker,omitempty"`
 	// section is a broker's name, "General" or "mqsim".
 	section string

@@ -15,7 +15,6 @@
 /** @typedef {{pattern: RegExp, senses: Map<string, Sense[]>}} Glossary The keys are forms in lower case. */
 
 const SENTENCE_END = /(?<=[.?!;]\s|[\u3002\uff1f\uff01\uff1b])/; // the escapes are the Chinese signs
-const BROKER_NAME = /kafka|rocketmq|rabbitmq/g;
 
 /**
  * Prepares the search for terms. A Latin form counts only as a word of its own, and so not in broker-1 or producer.acks.
@@ -42,13 +41,26 @@ export function indexTerms(terms) {
   return {pattern: new RegExp(`(${oneOf(forms.filter(form => !isLatin(form)))})|${latin}`, 'gi'), senses};
 }
 
+/** @type {(text: string) => string[]} */
+const brokersIn = text => text.toLowerCase().match(/kafka|rocketmq|rabbitmq/g) ?? [];
+
+/**
+ * Reports whether a term is one broker's, and the text is about others.
+ * @param {string} text
+ * @param {Term} term
+ */
+function namesOnlyOthers(text, {broker}) {
+  const named = brokersIn(text);
+  return !!broker && named.length > 0 && !named.includes(broker);
+}
+
 /**
  * Returns the one broker that a paragraph is about: that of its card or run, or else the only one that it names. Otherwise ''.
  * @param {string} text
  * @param {string[]} brokers
  */
 function onlyBrokerOf(text, brokers) {
-  const candidates = [brokers.filter(Boolean), text.toLowerCase().match(BROKER_NAME) ?? []];
+  const candidates = [brokers.filter(Boolean), brokersIn(text)];
   return candidates.find(names => new Set(names).size === 1)?.[0] ?? '';
 }
 
@@ -66,7 +78,8 @@ export function findTerms({pattern, senses}, text, brokers, seen) {
   let start = 0;
   for (const sentence of text.split(SENTENCE_END)) {
     for (const {0: written, 1: chinese, 2: latin, index} of sentence.matchAll(pattern)) {
-      const [sense, rival] = senses.get((chinese ?? latin).toLowerCase()).filter(s => s.fits(`${sentence} ${broker}`));
+      const subject = `${sentence.slice(0, index)}<${written}>${sentence.slice(index + written.length)} ${broker}`;
+      const [sense, rival] = senses.get((chinese ?? latin).toLowerCase()).filter(s => s.fits(subject) && !namesOnlyOthers(subject, s.term));
       if (!sense || rival || seen.has(sense.term.name.en)) continue;
       seen.add(sense.term.name.en);
       found.push({term: sense.term, written, index: start + index});
