@@ -92,7 +92,7 @@ func (c *Card) Paragraphs(brokers ...string) []result.Text {
 	if t := c.fields.text("practice"); t.En != "" {
 		out = append(out, i18n.Textf("In practice: %s", t))
 	}
-	if t := c.Shown(); t.En != "" && !c.quotesOnlyOthers(brokers) {
+	if t := c.Shown(brokers...); t.En != "" {
 		out = append(out, i18n.Textf("In the simulation: %s", t))
 	}
 	return out
@@ -101,10 +101,10 @@ func (c *Card) Paragraphs(brokers ...string) []result.Text {
 // HasParagraphOn reports whether the card has a paragraph on this broker alone, which then is the second of Paragraphs(broker).
 func (c *Card) HasParagraphOn(broker string) bool { return c.fields.value(broker) != "" }
 
-// Shown returns what the card's scenario showed, with the figures of the run.
-func (c *Card) Shown() result.Text {
-	t := c.fields.text("shown")
-	return result.Text{En: fill(t.En, "en", c.Scenario), Zh: fill(t.Zh, "zh", c.Scenario)}
+// Shown returns what the card's scenario showed about the chosen brokers, with the figures of the run.
+func (c *Card) Shown(brokers ...string) result.Text {
+	quotes := c.quotes(brokers)
+	return result.Text{En: fill(joinText(quotes, " ").En, "en", c.Scenario), Zh: fill(joinText(quotes, "").Zh, "zh", c.Scenario)}
 }
 
 // Answer returns the paragraphs as one text.

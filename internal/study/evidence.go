@@ -6,6 +6,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/study/course"
+	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 )
 
@@ -17,20 +18,21 @@ type Run struct {
 	Systems  []string
 }
 
-// Run returns the systems that the card quotes, those of the chosen brokers first. If it quotes none of theirs, its answer leaves
-// the figures out, and the run has the scenario's systems of those brokers for which drawn.txt says that they show the subject.
+// Run returns the systems that the card quotes for the chosen brokers, those of these brokers first. If it quotes none,
+// the run has the scenario's systems of those brokers for which drawn.txt says that they show the subject.
 func (c *Card) Run(brokers ...string) Run {
 	if c.Scenario == "" {
 		return Run{}
 	}
 
-	quoted := c.quotedSystems()
+	prediction, _ := c.Prediction(brokers...)
+	quoted := sliceutil.AppendNew(quotedSystems(joinText(c.quotes(brokers), "")), prediction.Systems...)
 	if systems := c.chosenSystems(c.Scenario, quoted, brokers); len(systems) > 0 {
 		return Run{c.Scenario, sliceutil.AppendNew(systems, quoted...)}
 	}
 
 	showing := c.BrokersAmong(brokers...)
-	if len(quoted) > 0 {
+	if len(c.Figures()) > 0 {
 		showing = slices.DeleteFunc(showing, func(b string) bool { return drawn()[c.ID+"/"+b] == "" })
 	}
 	if len(showing) == 0 {
@@ -62,20 +64,27 @@ func isChosen(broker string, brokers []string) bool {
 	return len(brokers) == 0 || slices.Contains(brokers, "") || slices.Contains(brokers, broker)
 }
 
-// quotedSystems returns the systems of the card's scenario whose figures it names.
-func (c *Card) quotedSystems() (systems []string) {
-	for _, f := range c.Figures() {
-		if f.Scenario == c.Scenario {
-			systems = sliceutil.AppendNew(systems, f.System)
+// quotes returns the card's texts on its run, without those that have figures but none of the chosen brokers.
+func (c *Card) quotes(brokers []string) (texts []result.Text) {
+	for _, f := range c.fields {
+		if f.key != "shown" {
+			continue
+		}
+		if systems := quotedSystems(f.text); len(systems) == 0 || len(c.chosenSystems(c.Scenario, systems, brokers)) > 0 {
+			texts = append(texts, f.text)
+		}
+	}
+	return texts
+}
+
+// quotedSystems returns the systems of a card's own scenario whose figures a text names.
+func quotedSystems(text result.Text) (systems []string) {
+	for _, m := range figureName.FindAllStringSubmatch(text.En, -1) {
+		if scenario, system := m[1], m[2]; scenario == "" {
+			systems = sliceutil.AppendNew(systems, system)
 		}
 	}
 	return systems
-}
-
-// quotesOnlyOthers reports whether the card has figures, but none of the chosen brokers.
-func (c *Card) quotesOnlyOthers(brokers []string) bool {
-	quoted := c.quotedSystems()
-	return len(quoted) > 0 && len(c.chosenSystems(c.Scenario, quoted, brokers)) == 0
 }
 
 // sharesScenario reports whether the card's scenario also has systems of other brokers, which a page may show instead.

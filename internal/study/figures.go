@@ -35,8 +35,8 @@ func Figures() []Figure {
 // Figures returns the figures that the card quotes.
 func (c *Card) Figures() []Figure {
 	var out []Figure
-	text := c.fields.text("shown")
-	for _, m := range figureName.FindAllStringSubmatch(text.En+text.Zh+c.fields.value("check"), -1) {
+	text := strings.Join(c.fields.values("shown"), "") + c.fields.value("check")
+	for _, m := range figureName.FindAllStringSubmatch(text, -1) {
 		f := Figure{Scenario: m[1], System: m[2], Metric: m[3]}
 		if f.Scenario == "" {
 			f.Scenario = c.Scenario

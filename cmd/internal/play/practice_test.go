@@ -71,7 +71,7 @@ func (l *learner) awaitQuestion() string {
 // itemText returns what the page asks for an item.
 func (l *learner) itemText(item study.Item) string {
 	if item.Claim != nil {
-		return item.Claim.Text.In(l.lang)
+		return item.Claim.Practice().Text.In(l.lang)
 	}
 	return item.Card.Text.In(l.lang)
 }
@@ -81,13 +81,13 @@ func (l *learner) answer(item study.Item, known bool) {
 	t := l.t
 	require.Equal(t, l.itemText(item), l.awaitQuestion())
 	if item.Claim != nil {
-		choice := item.Claim.Quiz().Right
+		choice := item.Claim.Practice().Right
 		if !known {
 			choice = 1 - choice
 		}
 		l.activate(fmt.Sprintf(".moves button:nth-child(%d)", choice+1))
 		l.await(".verdict") // it waits until the choice is recorded
-		require.Contains(t, l.texts(".spoken"), item.Claim.Note.In(l.lang))
+		require.Contains(t, l.texts(".spoken"), item.Claim.Practice().Why.In(l.lang))
 		l.activate(".spoken ~ .moves button")
 		return
 	}

@@ -37,16 +37,22 @@ func (l library) hasAny(t *testing.T, scenario string, systems, brokers []string
 	return slices.ContainsFunc(systems, func(name string) bool { return slices.Contains(brokers, l[scenario][name]) })
 }
 
-// checkQuotes requires that a card's run has each system whose figures its answer gives.
+// checkQuotes requires that a card's run has each system whose figures its answer gives, or about which its prediction asks.
 func checkQuotes(t *testing.T, c *study.Card, card *Card) {
 	t.Helper()
-	if c.Scenario == "" || !strings.HasSuffix(card.Answer[len(card.Answer)-1].En, c.Shown().En) {
-		assert.Nil(t, card.Prediction, c.ID)
+	if card.Prediction != nil {
+		assert.Subset(t, card.Systems, card.Prediction.Systems, c.ID)
+	}
+	_, shown, ok := strings.Cut(card.Answer[len(card.Answer)-1].En, "In the simulation: ")
+	if !ok {
 		return
 	}
+
 	require.Equal(t, c.Scenario, card.Scenario, c.ID)
 	for _, f := range c.Figures() {
-		if f.Scenario == c.Scenario {
+		broker, _, _ := strings.Cut(f.System, "-") // a card with a text for each broker has such names
+		isLeftOut := shown != c.Shown().En && !strings.Contains(strings.ToLower(shown), broker)
+		if f.Scenario == c.Scenario && !isLeftOut {
 			assert.Contains(t, card.Systems, f.System, c.ID)
 		}
 	}
@@ -86,8 +92,10 @@ func TestEvidenceOfSomeCards(t *testing.T) {
 	for _, c := range []struct{ id, broker, systems, lesson string }{
 		{"B36", "", "rabbitmq-1-queue rabbitmq-3-queues", "lesson-9"},
 		{"R56", "", "rocketmq-1-group rocketmq-2-groups", "lesson-8"},
-		{"M01", "kafka", "kafka-safe kafka-defaults rabbitmq-safe rabbitmq-defaults", "lesson-13"},
-		{"M01", "rabbitmq", "rabbitmq-safe rabbitmq-defaults kafka-safe kafka-defaults", ""},
+		{"M01", "", "kafka-safe kafka-defaults rabbitmq-safe rabbitmq-defaults", "lesson-13"},
+		{"M01", "kafka", "kafka-safe kafka-defaults", "lesson-13"},
+		{"M10", "rocketmq", "rocketmq kafka", "lesson-12"},
+		{"M01", "rabbitmq", "rabbitmq-safe rabbitmq-defaults", ""},
 		{"M08", "rabbitmq", "rabbitmq-push-no-limit rabbitmq-push-prefetch-1", ""}, // the lesson's consumer pulls
 		{"M08", "kafka", "", "lesson-1"},
 		{"M09", "rabbitmq", "rabbitmq-4-consumers", ""},
