@@ -170,6 +170,7 @@ func (c *Comparison) judgeCluster(base, now auditedCluster) {
 	}
 	if len(base.Hosts) > 0 && len(now.Hosts) > 0 { // the first format does not describe the cluster
 		p.keys = p.findChangedKeys()
+		p.locateKeys()
 		p.changesDurability = p.differsInDurability()
 	}
 	c.Clusters++
@@ -185,6 +186,7 @@ func (c *Comparison) judgeCluster(base, now auditedCluster) {
 		p.compareFacts(&now, &base, Improvement)
 	}
 	p.compareUnread()
+	p.declineEdits()
 	p.compareUnplayed()
 	p.compareManaged()
 	p.compareStorage()

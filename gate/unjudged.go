@@ -260,6 +260,10 @@ func (c *Comparison) declineRisks(r Run, keys []Difference, was, is []result.Pro
 		func(d Difference) bool { return isNew(d.allowsLoss) })
 	keys = c.declineSome(r, keys, AllowsLoss, i18n.T("with this limit a backlog loses acknowledged messages sooner"),
 		func(d Difference) bool { return d.inOneUnit(all, set).tightensLimit(set) })
+	keys = c.declineSome(r, keys, AllowsLoss, i18n.T("compaction discards unread messages that have a later one with the same key, and rejects those without a key"),
+		func(d Difference) bool { return d.addsCleanup("compact") })
+	keys = c.declineSome(r, keys, AllowsLoss, i18n.T("retention then deletes the latest message of a key, which compaction kept"),
+		func(d Difference) bool { return d.addsCleanup("delete") })
 	return c.declineSome(r, keys, AllowsDuplicates, i18n.T("with this value a retry can duplicate messages"),
 		func(d Difference) bool {
 			return d.names("enable.idempotence") && isNew(result.Promise.AllowsDuplicates)
@@ -271,6 +275,12 @@ func (d Difference) allowsLoss(p result.Promise) bool {
 	end := strings.IndexAny(p.By, "=: ")
 	isReplicated := d.names("replication.factor") && cmp.Or(d.New, "1") != "1" // the guarantees do not say which topic has one replica
 	return p.AllowsLoss() && !isReplicated && end > 0 && d.names(p.By[:end])
+}
+
+// addsCleanup reports whether Kafka's cleanup policy newly includes a way to remove messages.
+func (d Difference) addsCleanup(policy string) bool {
+	has := func(value string) bool { return strings.Contains(cmp.Or(value, "delete"), policy) }
+	return d.names("cleanup.policy") && has(d.New) && !has(d.Base)
 }
 
 // deletingLimits are the settings by which a broker deletes messages that nobody has consumed.

@@ -32,6 +32,17 @@ type Source struct {
 	// Changed is what the importer does not read, and what differs between the sides. For a cluster of the revision without a
 	// counterpart, it is what can no longer be read of its files.
 	Changed []Change
+	// Lines has the file:line whose edit decides a key, by the names of Record.Settings and of the hardware.
+	Lines map[string]string
+	// Unsimulated are the edits of its files that reach neither the simulation nor anything that is reported as not read.
+	Unsimulated []Edit
+}
+
+// Edit is a changed key of a file.
+type Edit struct {
+	Key
+	// Block is the same for the keys that were added or removed together, and otherwise empty.
+	Block string
 }
 
 // Change is a change of something that was not read.

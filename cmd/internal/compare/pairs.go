@@ -22,6 +22,7 @@ func pairClusters(base, now *side, before, after []*gatedCluster) {
 		is.pairWith(was, k+1)
 		is.source.Changed = findUnreadChanges(base, now, was.Cluster, is.Cluster)
 	}
+	accountForEdits(base, now, after)
 }
 
 // pairWith notes the counterpart of a cluster, and the number that the two share.

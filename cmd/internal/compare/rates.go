@@ -56,13 +56,10 @@ func (m *rateMeter) compare(ctx context.Context, c *gatedCluster) (t auditrecord
 	t = auditrecord.Throughput{Path: c.source.Path, Name: c.audit.Name, Model: c.Model, At: wordPlace(c.At)}
 	earlier := cmp.Or(c.pair, c).Cluster
 	if c.pair != nil && c.Scenario == "" && earlier.Scenario == "" {
-		locate := func(at importer.Place) string {
-			if at.File != "" {
-				at.Line = m.FindChangedLine(at.File, at.Line)
-			}
-			return wordPlace(at)
+		t.Keys = slices.Concat(findChangedPartitions(earlier, c.Cluster), findChangedHardware(earlier, c.Cluster))
+		for i, k := range t.Keys {
+			t.Keys[i].At = cmp.Or(c.source.Lines[strings.TrimPrefix(k.Name, c.Model+".")], k.At)
 		}
-		t.Keys = slices.Concat(findChangedPartitions(earlier, c.Cluster, locate), findChangedHardware(earlier, c.Cluster, locate))
 
 		before, _ := writeSteady(earlier, c.Cluster)
 		after, _ := writeSteady(c.Cluster, earlier)
@@ -163,7 +160,7 @@ func findChangedKeys(was, is map[string]string) (keys []auditrecord.Key) {
 
 // findChangedHardware returns the changes of a deployment's machines. The rates judge only a known number of CPUs that all brokers
 // share: their runs are too short to fill the page cache, and no file tells the speed of a storage class or of an instance's link.
-func findChangedHardware(was, is *importer.Cluster, locate func(importer.Place) string) []auditrecord.Key {
+func findChangedHardware(was, is *importer.Cluster) []auditrecord.Key {
 	places := map[string]importer.Place{}
 	list := func(c *importer.Cluster) map[string]string {
 		values := map[string]string{}
@@ -177,23 +174,23 @@ func findChangedHardware(was, is *importer.Cluster, locate func(importer.Place) 
 	for i, k := range keys {
 		keys[i].IsUnjudged = k.Name != is.Model+".cpu" || k.New == "" || strings.Contains(k.Base+k.New, ",")
 		if k.New != "" {
-			keys[i].At = locate(places[k.Name])
+			keys[i].At = wordPlace(places[k.Name])
 		}
 	}
 	return keys
 }
 
-func findChangedPartitions(was, is *importer.Cluster, locate func(importer.Place) string) (keys []auditrecord.Key) {
+func findChangedPartitions(was, is *importer.Cluster) (keys []auditrecord.Key) {
 	if was.Partitions.Value != is.Partitions.Value {
 		keys = append(keys, auditrecord.Key{Name: is.Model + ".broker.num.partitions", Base: cmp.Or(was.Partitions.Value, "1"),
-			New: cmp.Or(is.Partitions.Value, "1"), At: locate(is.Partitions.At)})
+			New: cmp.Or(is.Partitions.Value, "1"), At: wordPlace(is.Partitions.At)})
 	}
 
 	before, after := listTopics(was), listTopics(is)
 	for _, name := range slices.Sorted(maps.Keys(after)) {
 		if old, t := before[name], after[name]; old != nil && old.Partitions != t.Partitions {
 			keys = append(keys, auditrecord.Key{Name: "streams." + name + ".partitions", Base: strconv.Itoa(old.Partitions),
-				New: strconv.Itoa(t.Partitions), At: locate(t.At)})
+				New: strconv.Itoa(t.Partitions), At: wordPlace(t.At)})
 		}
 	}
 	return keys

@@ -96,6 +96,7 @@ func (ch *Change) readSides() error {
 	if now.err == nil {
 		now.read(paths, ch.opt.CheckSize)
 		base.read(earlier, ch.opt.CheckSize)
+		ch.addFormerBases()
 	}
 	if err := cmp.Or(tree.Err, now.err, ch.opt.Files.Check()); err != nil {
 		return refuse("%w", err)

@@ -18,6 +18,7 @@
 //
 //	inputs          the files and folders that a user names -> the inputs of each cluster
 //	.               files -> a deployment -> clusters -> a scenario
+//	edits           the changed keys of two revisions, and which of them concern a cluster
 //	group, unread   which servers form a cluster; what no reader took
 //	format/ansible, format/compose, format/helm, format/kube, format/terraform  a reader for each format
 //	startup         the checks with which a broker would refuse to start
@@ -148,8 +149,10 @@ func read(files []File, opt Options) (*Inventory, error) {
 	for _, name := range read {
 		r.Log.WarnOfEncoding(name, r.Files.TextOf(name))
 	}
-	for _, c := range out.Clusters {
+	for i, c := range out.Clusters {
 		c.Reading.Files, c.origin.asRead, c.origin.ignore = slices.Clone(read), new(*c), r.ignore
+		c.origin.index = i
+		r.noteSources(c, files, opt)
 		c.Title, c.streamsAsRead = result.Plain(c.Title), fmt.Sprint(c.Streams)
 		c.Reading.Skipped, c.Reading.Unread = r.Log.OmissionsOf(c.Model)
 		c.Reading.Spans = maps.Clone(spans)

@@ -18,6 +18,13 @@ type origin struct {
 	cluster  string   // its name in the deployment
 	machines []*deployment.Machine
 	asRead   *Cluster
+
+	// What Trace needs: the arguments of Read, the cluster's index in the result, the files by their names, and the places of its parts.
+	files   []File
+	options Options
+	index   int
+	texts   map[string]string
+	places  []Place
 }
 
 // Recheck runs the start-up checks on the deployment as it would be with the cluster's present version, mode, broker settings

@@ -30,9 +30,10 @@ type Deployment struct {
 	NamedScripts []source.File  // those that are mounted into a server, or run on machines without one
 	Writers      []string       // the scripts whose output was read for a mounted file
 
-	Releases        int                     // of Helm that were read
-	Rendered        map[string]*source.Tree // the values of each template of a chart, by its file
-	StrimziReleases []string                // the versions of the operator that the files install
+	Releases        int                       // of Helm that were read
+	Rendered        map[string]*source.Tree   // the values of each template of a chart, by its file
+	ChartValues     map[string][]*source.Tree // those of the releases of known charts, by product
+	StrimziReleases []string                  // the versions of the operator that the files install
 }
 
 // CountParts returns the number of machines, topics, queues and policies, by which a reader can tell whether something has added any.
@@ -49,6 +50,7 @@ func New() *Deployment {
 		Defined:     map[source.Place]bool{},
 		Clients:     map[Client]source.Items{},
 		Uses:        map[string]source.Item{},
+		ChartValues: map[string][]*source.Tree{},
 		Rendered:    map[string]*source.Tree{},
 	}
 }

@@ -30,6 +30,7 @@ type Files struct {
 	Used      map[Place]bool     // the beginnings of files that were read as part of a container or resource
 	Disk      map[string]File    // the files that Access.Open was asked for
 	Included  map[string]bool    // those of them that Open has returned
+	Needed    map[string]bool    // those of them that a reader has asked for outside of a search
 	CRLF      map[string]bool    // those of them that have Windows line ends
 	StandsFor map[Place]string   // the path for which a file on the command line was taken
 	Opened    int                // look-ups; see MaxOpened
@@ -43,7 +44,7 @@ type Files struct {
 // NewFiles returns files that report to a log.
 func NewFiles(access Access, log *Log) *Files {
 	return &Files{Access: access, log: log, Used: map[Place]bool{}, Disk: map[string]File{}, CRLF: map[string]bool{},
-		Included: map[string]bool{}, StandsFor: map[Place]string{}, Refusals: map[string]Refusal{}, parsed: map[string]*Tree{}}
+		Included: map[string]bool{}, Needed: map[string]bool{}, StandsFor: map[Place]string{}, Refusals: map[string]Refusal{}, parsed: map[string]*Tree{}}
 }
 
 // Trial returns the same files with a record of their use that is separate.
@@ -111,6 +112,7 @@ func (fs *Files) namedBy(by Place, name string) File {
 	if fs.Access.Open == nil || fs.Opened > MaxOpened {
 		return File{}
 	}
+	fs.Needed[name] = fs.Needed[name] || fs.searches == 0
 	if !known {
 		data, err := fs.Access.Open(name)
 		if IsRefusal(err) { // not cached, because a search or a probe may be the first to ask

@@ -225,6 +225,7 @@ func (r *Reader) readByValues(rel deployment.Release) {
 	case model != "" && rel.Values.Str("enabled") == "false" && !rel.Installed:
 		r.disabled(rel.At, model)
 	case model != "":
+		r.Out.ChartValues[model] = append(r.Out.ChartValues[model], rel.Values)
 		r.chart(rel, model)
 	case strings.HasSuffix(rel.Chart, "/zookeeper"):
 		r.zooKeeperRelease(rel)

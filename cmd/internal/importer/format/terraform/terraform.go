@@ -461,13 +461,14 @@ func placeOfRange(r hcl.Range) source.Place {
 	return source.Place{File: r.Filename, Line: r.Start.Line, Col: r.Start.Column}
 }
 
-func (m *Module) parse(f source.File, n *source.Notes) {
+// Parse returns the body of a file. If it is refused, that is nil, and the place is that of a syntax error.
+func Parse(f source.File, n *source.Notes) (_ *hclsyntax.Body, malformed source.Place) {
 	if !n.Admits(source.Code, f.Text, f.At) {
-		return
+		return nil, malformed
 	}
 	if tooDeep(f.Text, hclsyntax.LexConfig) {
 		n.Fail(f.At, "", "the file is nested too deeply, or its aliases expand infinitely")
-		return
+		return nil, malformed
 	}
 	file, diagnostics := hclsyntax.ParseConfig([]byte(f.Text), f.At.File, hcl.InitialPos)
 	body, ok := file.Body.(*hclsyntax.Body)
@@ -476,8 +477,16 @@ func (m *Module) parse(f source.File, n *source.Notes) {
 		if len(diagnostics) > 0 && diagnostics[0].Subject != nil {
 			at = placeOfRange(*diagnostics[0].Subject)
 		}
-		m.malformed = at
 		n.Fail(at, "", "not valid Terraform syntax") // the library's message can quote the file
+		return nil, at
+	}
+	return body, malformed
+}
+
+func (m *Module) parse(f source.File, n *source.Notes) {
+	body, malformed := Parse(f, n)
+	if body == nil {
+		m.malformed = cmp.Or(malformed, m.malformed)
 		return
 	}
 	m.meter(body)

@@ -1,0 +1,105 @@
+package compare
+
+import (
+	"cmp"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/cmd/internal/importer/edits"
+	"github.com/mqsim/mqsim/internal/auditrecord"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+)
+
+// This file accounts for each changed key of a cluster: it is simulated, or harmless, or part of something that was not read.
+// The gate names all others as not simulated.
+
+// editID is the same for an edit in each cluster that reads its file.
+type editID struct {
+	at   importer.Place
+	path string
+}
+
+func identify(e importer.Edit) editID { return editID{e.At, strings.Join(e.Entry().Path, "\n")} }
+
+// accountForEdits completes the sources of the work tree's clusters. Several can share a file, so an edit that one of them simulates
+// is not named for another that overrides it, and none is named twice.
+func accountForEdits(base, now *side, clusters []*gatedCluster) {
+	traced, isTold := map[*gatedCluster][]importer.Edit{}, map[editID]bool{}
+	for _, c := range clusters {
+		if c.pair == nil || c.Scenario != "" || c.pair.Scenario != "" {
+			continue
+		}
+
+		traced[c], c.source.Lines = importer.Trace(c.pair.Cluster, c.Cluster), map[string]string{}
+		for _, e := range traced[c] {
+			for _, key := range e.Decides {
+				c.source.Lines[key] = cmp.Or(c.source.Lines[key], wordPlace(e.At))
+			}
+			isTold[identify(e)] = isTold[identify(e)] || len(e.Decides) > 0 || c.isInReportedItem(e)
+		}
+	}
+
+	for _, c := range clusters {
+		for _, e := range traced[c] {
+			if isTold[identify(e)] {
+				continue
+			}
+			isTold[identify(e)] = true
+
+			if change, isUsed := c.findUnreadUse(base, now, e); isUsed {
+				c.source.Changed = append(c.source.Changed, change)
+			} else if e.Block == "" || !identifying[e.Entry().Name()] {
+				c.source.Unsimulated = append(c.source.Unsimulated, describeEdit(e, c.Model))
+			}
+		}
+	}
+}
+
+// identifying has the keys that only say what a new or removed block is. Its other keys say what it does.
+var identifying = map[string]bool{"apiVersion": true, "kind": true, "name": true, "namespace": true, "vhost": true, "strimzi.io/cluster": true}
+
+// isInReportedItem reports whether an edit is part of something that was not read, and that the gate reports as new or changed.
+func (c *gatedCluster) isInReportedItem(e importer.Edit) bool {
+	own, entry := c.Reading, e.Entry()
+	if e.New == nil {
+		own = c.pair.Reading
+	}
+
+	return slices.ContainsFunc(own.Unread, func(o importer.Omission) bool {
+		isNew := !slices.ContainsFunc(c.pair.Reading.Unread, func(old importer.Omission) bool { return old.Name == o.Name })
+		hasChanged := slices.ContainsFunc(c.source.Changed, func(change auditrecord.Change) bool { return change.Name == o.Name })
+		hasLine := func(s importer.Span) bool { return s.First <= entry.At.Line && entry.At.Line <= s.Last }
+		return (isNew || hasChanged) && filepath.Clean(o.At.File) == entry.At.File && slices.ContainsFunc(own.Spans[o], hasLine)
+	})
+}
+
+// findUnreadUse returns an edit as a change of the unread command or file that refers to its variable. The line that accepts it has
+// a digest of the value, so a credential is only named.
+func (c *gatedCluster) findUnreadUse(base, now *side, e importer.Edit) (_ auditrecord.Change, isUsed bool) {
+	entry := e.Entry()
+	s, cluster, content := now, c.Cluster, digest([]string{entry.Variable + "=" + entry.Value})
+	if e.New == nil {
+		s, cluster, content = base, c.pair.Cluster, digest([]string{entry.Variable})
+	}
+	if entry.Variable == "" || entry.IsSecret() {
+		return auditrecord.Change{}, false
+	}
+
+	for _, o := range cluster.Reading.Unread {
+		if !o.Assumed && slices.Contains(edits.ListVariables(strings.Join(s.selectContent(cluster, o), "\n")), entry.Variable) {
+			why := i18n.Textf("%s has changed, and %s uses it: %s", entry.Variable, o.Name, o.Why)
+			return auditrecord.Change{Name: o.Name, At: wordPlace(e.At), Why: why, Path: now.nameFiles(e.At.File), Digest: content}, true
+		}
+	}
+	return auditrecord.Change{}, false
+}
+
+func describeEdit(e importer.Edit, model string) auditrecord.Edit {
+	key := auditrecord.Key{Name: e.Entry().ShowName(), Base: e.Old.ShowValue(model), New: e.New.ShowValue(model), At: wordPlace(e.At)}
+	if e.Block == "" {
+		return auditrecord.Edit{Key: key}
+	}
+	return auditrecord.Edit{Key: key, Block: digest([]string{e.At.File, e.Block})}
+}

@@ -1,0 +1,89 @@
+package edits
+
+import (
+	"cmp"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/mqsim/mqsim/cmd/internal/importer/product"
+	"github.com/mqsim/mqsim/cmd/internal/importer/source"
+	"github.com/mqsim/mqsim/internal/base/credential"
+	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/models"
+)
+
+// This file decides which changes need no mention, and what a report may show of the others.
+
+// harmless matches the keys that describe or observe a cluster, or only order its start. docs/import.md lists them.
+var harmless = lazyregexp.New(`(?i)^(description|tags|(pod|common)?(labels|annotations)|depends_on|TZ)$|pull_?policy|` +
+	`log4j|logging|log[._]?level|metric|monitor|prometheus|jmx|exporter`)
+
+// operatorKey matches the labels and annotations that instruct an operator.
+var operatorKey = lazyregexp.New(`(strimzi\.io|rabbitmq\.com|confluent\.io)/`)
+
+// IsHarmless reports whether an entry is on the list of harmless ones, or stands below one that is.
+func (e *Entry) IsHarmless(model string) bool {
+	switch {
+	case e.isSetting(model): // its topic or queue can have any name
+		return harmless.MatchString(e.Name())
+	case operatorKey.MatchString(e.Name()):
+		return false
+	case e.unit.kind == step && e.Name() == "name" && strings.Contains(e.Value, " "): // the description of a task
+		return true
+	}
+	return slices.ContainsFunc(e.Path, func(key string) bool { return !isIdentity(key) && harmless.MatchString(key) })
+}
+
+// isSetting reports whether the product has a setting of the entry's name, or the one for which a variable of that name stands.
+func (e *Entry) isSetting(model string) bool {
+	name := e.Name()
+	if rest, isVariable := strings.CutPrefix(name, "KAFKA_"); isVariable {
+		name = product.SettingName(strings.TrimPrefix(rest, "CFG_"))
+	}
+
+	table := product.Tables()[model]
+	return slices.ContainsFunc([]models.Section{models.Broker, models.Topic, models.Queue, models.Policy}, func(s models.Section) bool {
+		return table.Knows(s, name)
+	})
+}
+
+// IsSecret reports whether its value may be a credential.
+func (e *Entry) IsSecret() bool {
+	isInSecret := strings.Contains(e.unit.name, "Secret/")
+	return isInSecret || credential.Is(e.Name(), e.Value) || slices.ContainsFunc(e.Path, credential.IsName)
+}
+
+var (
+	smallValue = lazyregexp.New(`^(true|false|-?\d{1,4}([kKMGT]i?B?|m|ms|s)?|v?\d{1,3}\.\d{1,3}\.\d{1,3})$`)
+	plainKey   = lazyregexp.New(`^[a-zA-Z][a-zA-Z_]{0,39}\d?$`)
+)
+
+// ShowValue returns the value if it is that of a known setting, a switch, a version or a small number. Any other may be a credential,
+// and becomes an ellipsis. A nil entry has none.
+func (e *Entry) ShowValue(model string) string {
+	if e == nil {
+		return ""
+	}
+
+	isPlain := smallValue.MatchString(e.Value) || (e.isSetting(model) && e.Value != "" && source.PlainValue.MatchString(e.Value))
+	if !isPlain || e.IsSecret() || e.Name() == "" {
+		return "…"
+	}
+	return e.Value
+}
+
+// ShowName returns the last keys of its path, as far as they look like keys. A line of a script has the name of its file.
+func (e *Entry) ShowName() string {
+	var keys []string
+	for _, key := range slices.Backward(e.Path) {
+		switch {
+		case len(keys) == 3:
+		case source.SettingLike.MatchString(key) && len(keys) == 0, operatorKey.MatchString(key):
+			return key
+		case plainKey.MatchString(key), source.SettingLike.MatchString(key):
+			keys = slices.Insert(keys, 0, key)
+		}
+	}
+	return cmp.Or(strings.Join(keys, "."), filepath.Base(e.At.File))
+}

@@ -1,0 +1,36 @@
+package gate
+
+import (
+	"cmp"
+	"strings"
+
+	"github.com/mqsim/mqsim/internal/base/i18n"
+)
+
+// This file places the changed keys of a deployment at their lines, and names the changed lines that are not simulated.
+
+// locateKeys moves each changed key to the line whose edit has changed it. That can be in another file, such as the values of a template.
+func (p *clusterPair) locateKeys() {
+	for i, d := range p.keys {
+		p.keys[i].at = cmp.Or(p.now.Source.Lines[strings.TrimPrefix(d.Key, p.name.System+".")], d.at)
+	}
+}
+
+// declineEdits warns of each edit that is not simulated, and lists it among the changes. Those of a new or removed block share a warning.
+func (p *clusterPair) declineEdits() {
+	list := p.now.Source.Unsimulated
+	var all []Difference
+	first := 0
+	for i, e := range list {
+		all = append(all, Difference{Scenario: p.name.Scenario, Key: e.Name, Base: e.Base, New: e.New, at: e.At, path: p.name.path})
+		if goesOn := e.Block != "" && i+1 < len(list) && list[i+1].Block == e.Block; !goesOn {
+			why := i18n.Textf("mqsim does not simulate this, or another line overrides it (%s)", all[first].at)
+			p.decline(p.name, NotSimulated, all[first:], why)
+			first = i + 1
+		}
+	}
+
+	if len(all) > 0 {
+		p.changes = append(p.changes, changedScenario{scenario: p.name.Scenario, keys: all, known: true})
+	}
+}
