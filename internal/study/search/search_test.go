@@ -77,6 +77,7 @@ func TestKeys(t *testing.T) {
 
 func TestVocabularyWeights(t *testing.T) {
 	for term, weight := range vocabulary().weights {
-		require.Equal(t, slices.Contains([]string{"kafka", "rocketmq", "rabbitmq", "mq", stopTerm}, term), weight == 0, term)
+		isNarrower := vocabulary().wider[term] != "" // the wider term has the weight, which must not count twice
+		require.Equal(t, isNarrower || slices.Contains([]string{"kafka", "rocketmq", "rabbitmq", "mq", stopTerm}, term), weight == 0, term)
 	}
 }
