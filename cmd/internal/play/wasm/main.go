@@ -26,8 +26,10 @@ func main() {
 	js.Global().Set("mqsim", map[string]any{
 		"catalogue": function(func(string) (any, error) { return engine.Catalogue(), nil }),
 		"search":    decoding(func(query string) (any, error) { return play.Search(query), nil }),
-		"explain":   decoding(func(r struct{ Question, Broker string }) (any, error) { return practice.Explain(r.Question, r.Broker), nil }),
-		"practice":  decoding(func(r practiceRequest) (any, error) { return practice.Continue(r.State, r.Request), nil }),
+		"explain": decoding(func(r struct{ Question, Broker string }) (any, error) {
+			return practice.Explain(r.Question, r.Broker), nil
+		}),
+		"practice": decoding(func(r practiceRequest) (any, error) { return practice.Continue(r.State, r.Request), nil }),
 		"play": decoding(func(r play.Request) (any, error) {
 			if r.Preview { // a preview needs little memory, so it can trade some for speed
 				defer debug.SetGCPercent(debug.SetGCPercent(400))
