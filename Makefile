@@ -47,9 +47,10 @@ animation:
 sequences:
 	go test ./runner -run TestSequencesOfTheLibrary -sequences 1000000 -timeout 1h
 
-# Builds the static site and measures in Chromium how long each scenario's preview takes.
+# Builds the static site and measures in Chromium its first task on a slow link, the front page's responses and each scenario's preview.
 preview-time:
 	go run ./cmd/mqsim play --static dist/mqsim-page
+	go run ./cmd/dev/generate/pagetool slow dist/mqsim-page
 	go run ./cmd/dev/generate/pagetool front dist/mqsim-page
 	go run ./cmd/dev/generate/pagetool previews dist/mqsim-page
 

@@ -3,6 +3,7 @@
 //	pagetool animation FILE  records the animation of the README
 //	pagetool previews DIR    measures how quickly the static site in DIR previews a change
 //	pagetool front DIR       measures how quickly the front page moves and responds: served locally, and from DIR
+//	pagetool slow DIR        measures how soon the first task of the static site in DIR shows its loss on a slow link
 package main
 
 import (
@@ -22,9 +23,9 @@ import (
 
 func main() {
 	log.SetFlags(0)
-	commands := map[string]func(*tab, string) error{"animation": writeAnimation, "previews": timePreviews, "front": timeFrontPage}
+	commands := map[string]func(*tab, string) error{"animation": writeAnimation, "previews": timePreviews, "front": timeFrontPage, "slow": timeSlowLink}
 	if len(os.Args) != 3 || commands[os.Args[1]] == nil {
-		log.Fatal("usage: pagetool animation FILE | previews DIR | front DIR")
+		log.Fatal("usage: pagetool animation FILE | previews DIR | front DIR | slow DIR")
 	}
 	ctx, stop, err := chromium.Launch()
 	if err != nil {
