@@ -1,7 +1,8 @@
 // engine-wasm.js: the engine as WebAssembly, in workers. One worker executes full runs, and up to three others share
 // the clusters of a preview. A run cannot be interrupted, so a request that is no longer wanted restarts its worker.
 import {lessonAddress} from './lesson.js';
-import {smallClusterOf} from './free-clusters.js';
+import {SMALL_CLUSTERS, smallClusterOf} from './free-clusters.js';
+import {compileEngine, awaitEngine} from './engine-download.js';
 
 /** How long an unwanted preview may continue, in ms. Most end sooner, and their worker stays warm. */
 const PREVIEW_GRACE = 1000;
@@ -12,27 +13,20 @@ const KEPT_PREVIEWS = 24;
 /** A short run of each broker. It reads the catalogue and has the browser compile the engine while the page is being read. */
 const WARM_UP = {v: 1, scenario: 'free-all', edits: [{set: {key: 'duration', value: '3s'}}], preview: true};
 
-/** @type {Promise<WebAssembly.Module> | null} */
-let compiledEngine = null;
-
-/** Returns the engine that the workers share. It is downloaded on first use, and again after a failure. */
-function compileEngine() {
-  compiledEngine ??= WebAssembly.compileStreaming(fetch('engine.wasm')).catch(e => {
-    compiledEngine = null;
-    throw e;
-  });
-  return compiledEngine;
-}
+/** How long the page must have read no stored file before the engine's download begins unasked, in ms. */
+const QUIET_TIME = 1000;
 
 /** One worker, which executes one call at a time. */
 class EngineWorker {
   constructor() {
     /** @type {Promise<unknown>} settles after the last call */
     this.queue = Promise.resolve();
-    this.start();
+    /** @type {Promise<Worker> | null} */
+    this.worker = null;
   }
 
   start() {
+    if (this.worker) return;
     this.worker = compileEngine().then(module => {
       const worker = new Worker('engine-worker.js');
       worker.postMessage({module});
@@ -51,13 +45,14 @@ class EngineWorker {
    */
   call(what, argument, signal, grace = 0) {
     const answer = this.queue.then(async () => {
-      if (!this.worker) this.start();
+      this.start();
       const worker = await this.worker;
       signal?.throwIfAborted();
       let timer, abort;
       return new Promise((resolve, reject) => {
         const restart = () => {
           worker.terminate();
+          this.worker = null;
           this.start();
           reject(signal.reason);
         };
@@ -84,7 +79,22 @@ export class WasmEngine {
     this.previewers = Array.from({length: Math.min(3, navigator.hardwareConcurrency || 1)}, () => new EngineWorker());
     /** @type {Map<string, any>} the result of a cluster's preview, by all that decides it */
     this.previews = new Map();
-    for (const w of this.previewers) w.call('play', WARM_UP).catch(() => {});
+    /** @type {Promise<Map<string, Promise<any>>> | null} the stored answers of the first task, by request */
+    this.firstTask = null;
+    this.reading = 0; // how many stored files are on their way
+    this.quietTimer = 0;
+    this.isWarm = false;
+  }
+
+  /** Starts the workers before they are needed. On a slow link, their download would delay the stored files, so it waits for those. */
+  warmUpWhenQuiet() {
+    clearTimeout(this.quietTimer);
+    this.quietTimer = setTimeout(() => {
+      if (this.reading || this.isWarm) return;
+      this.isWarm = true;
+      this.runner.start();
+      for (const w of this.previewers) w.call('play', WARM_UP).catch(() => {});
+    }, QUIET_TIME);
   }
 
   /**
@@ -92,12 +102,19 @@ export class WasmEngine {
    * @param {string} name
    */
   async stored(name) {
-    const r = await fetch(name);
-    return r.ok ? r.json() : null;
+    this.reading++;
+    try {
+      const r = await fetch(name);
+      return r.ok ? await r.json() : null;
+    } finally {
+      this.reading--;
+      this.warmUpWhenQuiet();
+    }
   }
 
   async catalogue() {
-    return (await this.stored('catalogue.json').catch(() => null)) || this.runner.call('catalogue');
+    const stored = await this.stored('catalogue.json').catch(() => null);
+    return stored || awaitEngine().then(() => this.runner.call('catalogue'));
   }
 
   cards(broker = '') {
@@ -105,7 +122,7 @@ export class WasmEngine {
   }
 
   /** @type {(question: string, broker: string) => Promise<any>} */
-  explain = (question, broker) => this.runner.call('explain', {question, broker});
+  explain = (question, broker) => awaitEngine().then(() => this.runner.call('explain', {question, broker}));
 
   /**
    * Continues a round. The first question of a new learner is stored, so it does not wait for the engine.
@@ -115,7 +132,7 @@ export class WasmEngine {
   async practise(request) {
     const isFirst = !request.brokers.length && !Object.keys(request.state.known).length && !request.item;
     const stored = isFirst && (await this.stored('practice.json'));
-    return stored || this.previewers[0].call('practice', request);
+    return stored || awaitEngine().then(() => this.previewers[0].call('practice', request));
   }
 
   /**
@@ -149,17 +166,48 @@ export class WasmEngine {
     return {...answers[0], results: {...answers[0].results, results: [...results.values()]}};
   }
 
+  /** Reads all runs of the first task, one after the other, so that the first one, which has the loss, is not delayed. */
+  async readFirstTask() {
+    const answers = new Map();
+    let reading = this.stored('first-task.json');
+    try {
+      for (const [i, request] of ((await reading) ?? []).entries()) {
+        reading = reading.then(() => this.stored(`first-task-${i}.json`));
+        answers.set(JSON.stringify(request), reading);
+      }
+    } finally {
+      reading.catch(() => (this.firstTask = null)); // the next request tries again
+    }
+    return answers;
+  }
+
+  /**
+   * Returns the answer that was stored with the site for a request, if any.
+   * @param {any} request
+   */
+  async findStored(request) {
+    if (request.follow || request.advice) return null;
+
+    const small = smallClusterOf(request);
+    if (small === SMALL_CLUSTERS[0] && request.edits.length) {
+      const answers = await (this.firstTask ??= this.readFirstTask());
+      return answers.get(JSON.stringify(request));
+    }
+    const address = small ? !request.edits.length && small.scenario : lessonAddress(request);
+    return address && this.stored(address + '.json');
+  }
+
   /**
    * @param {any} request
-   * @param {AbortSignal} signal
+   * @param {AbortSignal} [signal] absent if the page runs ahead of the learner, who then does not wait
    */
   async play(request, signal) {
-    if (request.follow) return this.runner.call('play', request, signal);
-    const small = smallClusterOf(request);
-    const address = small ? !request.edits.length && small.scenario : !request.advice && lessonAddress(request);
-    const stored = address && (await this.stored(address + '.json'));
+    const stored = await this.findStored(request);
     if (stored) return stored;
-    if (small) return this.runner.call('play', request); // it is short, and the previewers may still be warming up
+
+    if (signal) await awaitEngine(signal);
+    if (request.follow) return this.runner.call('play', request, signal);
+    if (smallClusterOf(request)) return this.runner.call('play', request); // it is short, and the previewers may still be warming up
     return request.preview ? this.preview(request, signal) : this.runner.call('play', request, signal);
   }
 }

@@ -1,6 +1,6 @@
 // free.js: free play, the front page. A small cluster plays until it has settled, and waits for a message, a fault, a repair or a switch.
 import {say} from './words.js';
-import {page, $, tell, buttonOf, markSection} from './page.js';
+import {page, $, tell, buttonOf, markSection, ignoreSecondClick} from './page.js';
 import {linkOf} from './edits.js';
 import {load, arrive} from './router.js';
 import {menu} from './menu.js';
@@ -30,8 +30,6 @@ const freeState = {
   view: null,
   /** @type {Player | null} */
   player: null,
-  /** settles when the suggestion has been run ahead */
-  prepared: Promise.resolve(),
 };
 
 /** Returns the view of free play while the page shows it. */
@@ -55,11 +53,9 @@ export function leaveFree() {
 async function runSmall(request, signal, begin, option) {
   const player = (freeState.player ??= new Player(page.engine));
   const changed = !!(option || request.edits.length || request.actions?.length);
-  if (changed) await freeState.prepared; // it occupies the engine, and may be this very run
   if (option) request = await player.flip(freeState.now, option, signal);
   const [run, link] = await Promise.all([player.run(request, signal), linkOf(request)]);
-  const loading = changed && findQuestion(smallClusterOf(request).card); // from the first action on, so that the ending need not wait
-  const card = endsTask(run) ? await loading : undefined;
+  const card = endsTask(run) ? await findQuestion(smallClusterOf(request).card) : undefined;
   signal.throwIfAborted();
 
   const isFrontPage = !changed && smallClusterOf(request) === SMALL_CLUSTERS[0] && !page.catalogue.start;
@@ -68,7 +64,7 @@ async function runSmall(request, signal, begin, option) {
   Object.assign(page, {asked: request, answer: run.answer, rooms: [], runs: [], notes: [], playing: false});
   Object.assign(freeState, {before: option && request.actions.length ? freeState.now : null, now: run, card});
   begin(buildFree(), run);
-  if (page.engine.slow) freeState.prepared = prepareSuggestion().catch(() => {}); // the click reports an error
+  if (page.engine.slow) prepareSuggestion().catch(() => {}); // the click reports an error
 }
 
 /** @type {(request: any, begin: Begin, option?: Option) => Promise<void>} */
@@ -107,6 +103,7 @@ function buildFree() {
   markSection('');
   document.title = say(smallClusterOf(run.request).title) + ' · mqsim';
   $('free').dataset.brokers = smallClusterOf(run.request).system;
+  $('free').addEventListener('click', ignoreSecondClick, true);
   $('clusters').hidden = true;
   buttonOf('undo').disabled = !page.steps.canUndo;
   buttonOf('redo').disabled = !page.steps.canRedo;
@@ -122,12 +119,13 @@ function buildFree() {
   return freeState.view;
 }
 
-/** Runs what the page is going to suggest while the learner watches. */
+/** Runs what the page is going to suggest while the learner watches. Then it fetches the question with which the task ends. */
 async function prepareSuggestion() {
   const {now, player} = freeState;
   const [cue, option] = [findCue(now), findOption(now)];
   if (cue) await player.run(addAction(now, cue.action));
   else if (option) await player.run(await player.flip(now, option));
+  await findQuestion(smallClusterOf(now.request).card);
 }
 
 /** @param {Action} action */

@@ -80,6 +80,16 @@ export function make(tag, properties, ...children) {
 export const button = (textContent, onclick, className = '') => make('button', {textContent, onclick, className});
 
 /**
+ * Listens to the clicks within an element, in the capture phase. The second one of a double click would press the button that the first
+ * has put in its place. Only the buttons that step through requests are meant to be clicked quickly.
+ * @param {MouseEvent} e
+ */
+export function ignoreSecondClick(e) {
+  const steps = /** @type {Element} */ (e.target).closest('.step-controls');
+  if (e.detail > 1 && !steps) e.stopPropagation();
+}
+
+/**
  * Returns a bar that illustrates the number beside it.
  * @param {number} share from 0 to 1
  */

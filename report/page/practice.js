@@ -1,6 +1,6 @@
 // practice.js: a round of interview practice. The engine chooses the items as it does for mqsim learn; this asks them.
 import {say, local, systemTitle} from './words.js';
-import {page, $, make, button, meter} from './page.js';
+import {page, $, make, button, meter, ignoreSecondClick} from './page.js';
 import {load, arrive, addressNow, notePlace} from './router.js';
 import {enterHome, drawHeading} from './home.js';
 import {lastRound, practise} from './progress.js';
@@ -102,7 +102,7 @@ function drawPractice() {
   if (!answered) notePlace({answer: null, chose: null}); // the round may have gone on elsewhere
   const turn = make('section', {className: 'turn'}, ...(card ? drawItem(card, position, again) : drawRoundEnd()));
   if (card) turn.append(...(answered ? drawAnswer(card, chose) : askItem(card)));
-  turn.addEventListener('click', e => e.detail > 1 && e.stopPropagation(), true); // a double tap would press the button that has just appeared
+  turn.addEventListener('click', ignoreSecondClick, true);
   turn.dataset.brokers = card?.brokers.join(' ') ?? '';
   const list = Object.assign(button(say('All questions and search'), () => page.act.go('#questions/all'), 'go'), {id: 'all-questions'});
   $('home').replaceChildren(drawHeading('#' + PRACTICE, list), make('div', {className: 'practice'}, drawBrokers(), turn));

@@ -21,8 +21,9 @@ import (
 
 var firstPlay = flag.Int("first-play", 1, "the seed of the first random play on each small cluster")
 
-// TestEveryClick runs the logic of the front page in Node.js, against this engine. page/test/clicks.js has the properties.
-func TestEveryClick(t *testing.T) {
+// nodeScript prepares a script of page/test, which runs the page's modules in Node.js. The function runs it with the address of an engine
+// and further arguments, and returns what it has printed.
+func nodeScript(t *testing.T, name string) func(t *testing.T, args ...string) string {
 	node, err := exec.LookPath("node")
 	if err != nil && os.Getenv("CI") != "true" {
 		t.Skip("the front page's actions are tried in Node.js, which this machine lacks")
@@ -44,16 +45,24 @@ func TestEveryClick(t *testing.T) {
 	}))
 	t.Cleanup(server.Close)
 
+	return func(t *testing.T, args ...string) string {
+		out, err := exec.CommandContext(t.Context(), node, append([]string{filepath.Join(dir, "test", name), server.URL}, args...)...).CombinedOutput()
+		require.NoError(t, err, "%s", out)
+		return string(out)
+	}
+}
+
+// TestEveryClick runs the logic of the front page in Node.js, against this engine. page/test/clicks.js has the properties.
+func TestEveryClick(t *testing.T) {
+	run := nodeScript(t, "clicks.js")
 	stride, plays := 1, testflag.Size(1, 8)
 	if testflag.Quick() {
 		stride, plays = 23, 0
 	}
-	for _, s := range engine.small {
+	for _, s := range New().small {
 		t.Run(s.Name, func(t *testing.T) {
 			t.Parallel()
-			args := []string{filepath.Join(dir, "test", "clicks.js"), server.URL, s.Name, strconv.Itoa(stride), strconv.Itoa(plays), strconv.Itoa(*firstPlay)}
-			out, err := exec.CommandContext(t.Context(), node, args...).CombinedOutput()
-			require.NoError(t, err, "%s", out)
+			run(t, s.Name, strconv.Itoa(stride), strconv.Itoa(plays), strconv.Itoa(*firstPlay))
 		})
 	}
 }

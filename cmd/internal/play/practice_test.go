@@ -263,7 +263,7 @@ func (b *tab) retryDownload() {
 		const {WasmEngine} = await import('./engine-wasm.js');
 		const real = {fetch, Worker, WebAssembly};
 		let online = false;
-		window.fetch = async () => { if (!online) throw new Error('offline'); };
+		window.fetch = async () => { if (!online) throw new Error('offline'); return new Response(''); };
 		window.WebAssembly = {compileStreaming: response => response};
 		window.Worker = class { postMessage() { this.onmessage?.({data: {text: '"answered"'}}); } };
 

@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"compress/gzip"
 	"context"
+	_ "embed"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -36,8 +37,9 @@ const modulePath = "github.com/mqsim/mqsim"
 
 // Files of the static folder beside those of the page.
 const (
-	engineFile = "engine.wasm"
-	glueFile   = "wasm_exec.js"
+	engineFile    = "engine.wasm"
+	glueFile      = "wasm_exec.js"
+	firstTaskFile = "first-task.json"
 )
 
 // compressionLevel trades time for size. Only tests have none to spare.
@@ -118,20 +120,24 @@ func Build(ctx context.Context, dir string, say func(result.Text)) error {
 
 func megabytes(b []byte) float64 { return float64(len(b)) / 1e6 }
 
-// storeInto adds the cards, the first question of practice, the catalogue and the runs of the front page and of each lesson and its experiment,
-// so that these do not wait for the engine. Where this program is another engine than the folder's, it stores null, and the page asks that one.
+// storeInto adds the cards, the first question of practice, the catalogue and the runs of the front page, of its first task, and of each lesson
+// and its experiment, so that these do not wait for the engine. Where this program is another engine than the folder's, it stores null, and the
+// page asks that one.
 func storeInto(ctx context.Context, files map[string][]byte, engine string) error {
 	e, same := New(), mqsim.Engine() == engine
 	e.OtherSeeds = storedSeeds
 	stored := map[string]any{
 		"cards.json": practice.Cards(""), "practice.json": practice.Continue(practice.State{}, practice.Request{}),
-		"questions.json": Questions(), "catalogue.json": nil,
+		"questions.json": Questions(), "catalogue.json": nil, firstTaskFile: nil,
 	}
 	for _, broker := range study.Brokers {
 		stored["cards-"+broker+".json"] = practice.Cards(broker)
 	}
 	if same {
 		stored["catalogue.json"] = e.Catalogue()
+		if err := e.storeFirstTask(ctx, stored); err != nil {
+			return err
+		}
 	}
 
 	requests := map[string]*Request{}
@@ -181,8 +187,34 @@ func (e *Engine) stored(ctx context.Context, r *Request) (*storedRun, error) {
 	return &storedRun{answer, seeds}, err
 }
 
+// firstTaskRequests has a line for each request that the page sends in the first task. The page derives them from the steps of its runs,
+// so TestFirstTaskIsStored writes the file.
+//
+//go:embed small/first-task.jsonl
+var firstTaskRequests []byte
+
+// storeFirstTask adds the list of those requests, and the answer to each.
+func (e *Engine) storeFirstTask(ctx context.Context, stored map[string]any) error {
+	var requests []json.RawMessage // the page finds a request by its text
+	for line := range bytes.Lines(firstTaskRequests) {
+		var request Request
+		if err := json.Unmarshal(line, &request); err != nil {
+			return err
+		}
+		answer, err := e.Play(ctx, &request)
+		if err != nil {
+			return err
+		}
+		stored[fmt.Sprintf("first-task-%d.json", len(requests))] = answer
+		requests = append(requests, line)
+	}
+	stored[firstTaskFile] = requests
+	return nil
+}
+
 // pageInto adds the page, told that its engine is in the browser, and the glossary.
 func pageInto(files map[string][]byte) error {
+	const charset = `<meta charset="utf-8">`
 	files["glossary.json"], _ = json.Marshal(study.Terms()) // texts always encode
 	return fs.WalkDir(page.Files(), ".", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
@@ -190,8 +222,7 @@ func pageInto(files map[string][]byte) error {
 		}
 		text, err := fs.ReadFile(page.Files(), name)
 		if name == "index.html" {
-			text = bytes.Replace(text, []byte(`data-engine="http"`), []byte(`data-engine="wasm"`), 1)
-			text = bytes.Replace(text, []byte(`<meta charset="utf-8">`), []byte("<meta charset=\"utf-8\">\n"+policy), 1)
+			text = bytes.Replace([]byte(page.Static(len(files[engineFile]))), []byte(charset), []byte(charset+"\n"+policy), 1)
 		}
 		files[name] = text
 		return err

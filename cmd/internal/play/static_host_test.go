@@ -70,11 +70,20 @@ func staticSite(t *testing.T) map[string][]byte {
 	return files
 }
 
-// host serves the files of a site from a subfolder, and returns the address of its page. As the manual asks of a web server, it sends
-// the engine from a precompressed file.
-func host(t *testing.T, files map[string][]byte) string {
+// host serves the files of a site from a subfolder, and returns the address of its page.
+func host(t *testing.T, files map[string][]byte) string { return hostWith(t, sendFiles(files)) }
+
+// hostWith is like host, with a handler whose paths are the names of the files.
+func hostWith(t *testing.T, handler http.HandlerFunc) string {
 	const folder = "/tools/mqsim/"
-	server := httptest.NewServer(http.StripPrefix(folder, http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+	server := httptest.NewServer(http.StripPrefix(folder, handler))
+	t.Cleanup(server.Close)
+	return server.URL + folder
+}
+
+// sendFiles sends the engine from a precompressed file, as the manual asks of a web server.
+func sendFiles(files map[string][]byte) http.HandlerFunc {
+	return func(w http.ResponseWriter, r *http.Request) {
 		name := r.URL.Path
 		if name == "" {
 			name = "index.html"
@@ -90,7 +99,5 @@ func host(t *testing.T, files map[string][]byte) string {
 		}
 		w.Header().Set("Content-Type", mime.TypeByExtension(path.Ext(name)))
 		_, _ = w.Write(content) // the browser may have left
-	})))
-	t.Cleanup(server.Close)
-	return server.URL + folder
+	}
 }

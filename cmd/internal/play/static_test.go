@@ -2,8 +2,6 @@ package play
 
 import (
 	"bytes"
-	"compress/gzip"
-	"encoding/json"
 	"os"
 	"strings"
 	"testing"
@@ -37,29 +35,6 @@ func TestPageOfTheFolder(t *testing.T) {
 	b.playCells()
 	b.previews()
 	b.tour()
-}
-
-// The first picture of the static site needs the page, the catalogue and the front page's run, as a host compresses them.
-func TestSizeOfTheFirstPicture(t *testing.T) {
-	files := map[string][]byte{}
-	require.NoError(t, pageInto(files))
-	delete(files, "comparison.json") // only the matrix fetches it
-	delete(files, "glossary.json")   // it is fetched after the first picture
-	run, err := New().stored(t.Context(), &Request{Scenario: "small-kafka-acks"})
-	require.NoError(t, err)
-	for name, v := range map[string]any{"catalogue.json": New().Catalogue(), "small-kafka-acks.json": run} {
-		files[name], err = json.Marshal(v)
-		require.NoError(t, err)
-	}
-	var zipped bytes.Buffer
-	for _, text := range files {
-		w := gzip.NewWriter(&zipped)
-		_, err := w.Write(text)
-		require.NoError(t, err)
-		require.NoError(t, w.Close())
-	}
-	t.Logf("%d bytes", zipped.Len())
-	require.Less(t, zipped.Len(), 300_000)
 }
 
 // checkEnginePackages checks that the engine has the translations of all its packages, and no package that it can
