@@ -91,6 +91,23 @@ function explainVacancy(run, hosts, {of, role}) {
 }
 
 /**
+ * Says that a broker group without a master is still read, if its last delivery came from a slave that can go on serving that consumer.
+ * @param {SmallRun} run
+ * @param {SequenceHost[]} hosts
+ * @param {string} group
+ */
+function describeSlaveReads(run, hosts, group) {
+  const deliveries = run.sequence.steps.map(s => s.request).filter(r => r?.kind === 'deliver' && r.messages);
+  const last = deliveries.findLast(r => r.from.startsWith(group + '-'));
+  if (!last || last.stuck) return '';
+
+  const [server, consumer] = [last.from, last.to].map(name => hosts.find(h => h.name === name));
+  const connected = !server.status && !consumer.status && !consumer.cut?.includes(server.name);
+  const behind = run.outcomes.some(e => e.kind === 'unread');
+  return server.role === 'slave' && connected && !behind ? say('Reads go on from the slave %s.', server.name) : '';
+}
+
+/**
  * Describes the leader of a partition, a replicated queue or a broker group.
  * @param {SmallRun} run
  * @param {SequenceHost[]} hosts
@@ -103,7 +120,8 @@ function describeLeader(run, hosts, first) {
   const holders = listLeaderships(hosts).filter(l => l.of === of);
   if (!holders.length) {
     const reason = explainVacancy(run, hosts, first);
-    return {text: reason ? say('%s has no %s: %s.', of, role, reason) : say('%s has no %s.', of, role)};
+    const vacancy = reason ? say('%s has no %s: %s.', of, role, reason) : say('%s has no %s.', of, role);
+    return {text: paragraph([vacancy, describeSlaveReads(run, hosts, of)])};
   }
 
   if (role === 'master' && holders.length > 1) {
