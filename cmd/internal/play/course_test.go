@@ -107,7 +107,7 @@ func (b *tab) firstLesson() {
 	b.await(`#say[data-stage="end"]`)
 	require.Contains(t, b.texts("#headline"), "Correct")
 	require.Equal(t, e.Verdict.En, b.texts("#because"))
-	require.Equal(t, "#lesson-1-try", b.Do(`location.hash`))
+	require.Equal(t, fmt.Sprintf("#lesson-1-try?stop=end&guess=%d", e.Right), b.Do(`location.hash`))
 	require.Equal(t, "true", b.Do(`mqsimPlay.end() - mqsimPlay.beats().at(-1) < 0.02`), "it ends at its deciding moment")
 	b.accessible()
 	b.click("#library")

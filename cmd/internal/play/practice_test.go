@@ -64,7 +64,7 @@ func (l *learner) activate(selector string) {
 
 // awaitQuestion waits for an item that has not been answered, or for the end of the round, and returns its heading.
 func (l *learner) awaitQuestion() string {
-	l.await(".turn:not(:has(.spoken)) .moves button:enabled")
+	l.await(".at-home .turn:not(:has(.spoken)) .moves button:enabled")
 	return l.texts(".turn h2")
 }
 
@@ -188,7 +188,7 @@ func (b *tab) practiseOnOtherScreens() {
 
 // reopenPractice loads the practice page anew with a stored state. It returns the question or the error.
 func (b *tab) reopenPractice(stored string) string {
-	const outcome = ".practice :is(h2, [role=alert])"
+	const outcome = ":is(.practice h2, .failure)"
 	b.Do(`mqsimPlay.go('#questions')`)
 	b.await(outcome)
 	b.store("practice", stored)
