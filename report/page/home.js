@@ -50,7 +50,8 @@ export function enterHome(section) {
 export function showHome(path, {q, broker}) {
   const [, tab = page.engine.canPlay ? '' : '#scenarios', card = ''] = `#${path}`.match(/^(#comparison|#scenarios|#questions)(?:\/(\w+))?$/) || [];
   const key = path + languageNow();
-  const sameSearch = (q ?? home.query) === home.query && (broker ?? home.broker) === home.broker;
+  const query = q ?? (['', 'all'].includes(card) ? undefined : card);
+  const sameSearch = (query ?? home.query) === home.query && (broker ?? home.broker) === home.broker;
   const kept = home.built === key && sameSearch && !$('home').querySelector('.practice');
   home.built = key;
   enterHome(tab || '#course');
@@ -61,7 +62,7 @@ export function showHome(path, {q, broker}) {
   }
 
   if (!kept) {
-    home.query = q ?? (card === 'all' ? '' : card);
+    home.query = query ?? '';
     home.broker = BROKERS.includes(broker) ? broker : '';
     buildHome(tab);
   }
