@@ -26,6 +26,9 @@ func (c *Cluster) sizesOf(brokers []*deployment.Machine) {
 			if slices.ContainsFunc(brokers, differs) {
 				return i18n.Textf("that of %s; the other servers differ", m.Label())
 			}
+			if m.Chart != "" {
+				return i18n.Textf("the default of %s", m.Chart)
+			}
 			return i18n.Raw(m.Instance)
 		}
 		if m.MilliCPU > 0 && c.cpu.Value == "" {

@@ -15,6 +15,7 @@ type Resources struct {
 	MilliCPU int64  // thousandths of a core
 	Instance string // the instance type from which they follow
 	Requests string // the CPU and the memory that Kubernetes reserves, as written
+	Chart    string // the chart whose default they are, if no file sets them
 }
 
 // LimitsOf reads the limits among the resources of a Kubernetes container.

@@ -27,7 +27,7 @@ var runLists = map[string]string{"-e": "environment", "--env": "environment", "-
 
 var runScalars = map[string]string{"--name": "container_name", "-h": "hostname", "--hostname": "hostname", "-m": "mem_limit",
 	"--memory": "mem_limit", "--net": "network_mode", "--network": "network_mode", "-u": "user", "--user": "user",
-	"-w": "working_dir", "--workdir": "working_dir", "--cpus": "cpus"}
+	"-w": "working_dir", "--workdir": "working_dir", "--cpus": "cpus", "--cpuset-cpus": "cpuset", "--cpu-quota": "cpu_quota", "--cpu-period": "cpu_period"}
 
 // RunServices returns the containers that docker run starts, as Compose services.
 func RunServices(t *deployment.Trace) (out []source.Key) {

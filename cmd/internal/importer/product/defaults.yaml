@@ -316,6 +316,8 @@
     offsetsTopicReplicationFactor deleteTopicEnable autoCreateTopicsEnable allowPlaintextListener auth.clientProtocol
   reads: config extraConfig extraConfigYaml overrideConfiguration extraEnvVars
   verifiesSince: 31.1.0
+  limits: small
+  limitsSince: 28.0.0
   releases: >
     0=2.0.0 1.2.1=2.1.0 1.9=2.2.0 3.0.11=2.3.0 7.1=2.4.0 10.2.3=2.5.0 11.8=2.6.0 12.4.1=2.7.0 12.17.4=2.8.0 15=3.1.0 17=3.2.0 19=3.3.1
     21=3.4.0 23=3.5.0 24=3.5.1 26=3.6.1 27=3.7.0 30=3.8.0 31=3.9.0 32=4.0.0
@@ -399,6 +401,8 @@
   foreign: auth.enabled peerDiscoveryK8sPlugin
   version: 4.1.3
   verifiesSince: 15.2.0
+  limits: micro
+  limitsSince: 13.0.0
   releases: 0=3.7.14 6.10=3.8.2 7=3.8.7 8=3.8.18 8.21=3.9.13 10=3.10.7 11=3.11.16 12=3.12.13 14=3.13.6 15=4.0.6 16=4.1.3
   values: |
     replicaCount: 1

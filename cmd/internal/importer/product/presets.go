@@ -32,6 +32,9 @@ type Preset struct {
 
 	VerifiesSince string `yaml:"verifiesSince"` // the version from which a chart rejects other images than its own
 
+	Limits      string // the default resourcesPreset of a chart
+	LimitsSince string `yaml:"limitsSince"` // the version of the chart that introduced that default
+
 	Tags map[string]string // the broker's version in the tags without a number that are no longer updated
 
 	Prefix         string            // of the variables that an image turns into settings

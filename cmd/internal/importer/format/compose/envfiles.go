@@ -23,7 +23,7 @@ var (
 )
 
 // clusterKeys are the keys of a service on which its cluster can depend.
-var clusterKeys = strings.Fields("image build command entrypoint environment env_file volumes deploy scale hostname cpus mem_limit")
+var clusterKeys = strings.Fields("image build command entrypoint environment env_file volumes deploy scale hostname cpus cpuset cpu_quota cpu_period mem_limit")
 
 // listReferences returns the variables to which a part of a Compose file refers.
 func listReferences(p *deployment.Project, part *source.Tree) (names []string) {

@@ -255,7 +255,7 @@ func (r *Reader) extended(p *deployment.Project, file, service *source.Tree, dep
 
 // serviceKeys are the keys of a service that are read. Others are not merged, so that they cannot cause an error.
 var serviceKeys = []string{"image", "build", "command", "entrypoint", "environment", "env_file", "volumes",
-	"volumes_from", "tmpfs", "configs", "profiles", "deploy", "scale", "mem_limit", "cpus", "hostname", "container_name",
+	"volumes_from", "tmpfs", "configs", "profiles", "deploy", "scale", "mem_limit", "cpus", "cpuset", "cpu_quota", "cpu_period", "hostname", "container_name",
 	"ports", "links", "user", "working_dir", "post_start", "dockerfile", "secrets", "networks", "network_mode", "extra_hosts"}
 
 // mergeService merges two definitions of a service by the rules of Compose.

@@ -176,8 +176,7 @@ func (r *Reader) service(p *deployment.Project, s source.Key) *deployment.Contai
 		Replicas: cmp.Or(t.Get("deploy", "replicas"), t.Get("scale")), RandomHostname: !t.Has("hostname")}
 	c.Entrypoint, c.Command = r.composeCommand(c, t.Get("entrypoint")), r.composeCommand(c, t.Get("command"))
 	connect(p, c, t)
-	c.Resources.Memory, _ = source.BytesOf(cmp.Or(t.Str("mem_limit"), t.Str("deploy", "resources", "limits", "memory")))
-	c.Resources.MilliCPU = deployment.MilliCPUs(cmp.Or(t.Str("cpus"), t.Str("deploy", "resources", "limits", "cpus")))
+	c.Resources = limitsOf(t)
 	for _, hook := range t.Items("post_start") {
 		c.Hooks = append(c.Hooks, shell.CommandOf(hook.Get("command")))
 	}

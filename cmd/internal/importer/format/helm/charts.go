@@ -25,7 +25,7 @@ type chartReader struct {
 	user    *source.Tree // the user's values; release.values has the chart's defaults too
 	model   string
 	cluster string // "" for the first release of a product
-	legacy  bool   // Bitnami's Kafka chart before version 24
+	legacy  bool   // Bitnami's chart for Kafka before version 24, or that for RabbitMQ before version 7
 }
 
 var chartVersion = lazyregexp.New(`\d+(\.\d+)*`)
@@ -192,6 +192,22 @@ var presetLimits = map[string]deployment.Resources{
 	"2xlarge": {MilliCPU: 6000, Memory: 12 << 30},
 }
 
+// limitsOf returns the limits of a part of the chart. A release without a version gets the latest chart, unless its keys are older.
+func (c *chartReader) limitsOf(part *source.Tree) deployment.Resources {
+	if len(part.Pairs("resources")) > 0 {
+		return deployment.LimitsOf(part.Get("resources"))
+	}
+
+	predatesDefault := c.legacy || (c.Version != "" && models.CompareVersions(c.Version, c.preset.LimitsSince) < 0)
+	if part.Get("resourcesPreset") != nil || c.preset.Limits == "" || predatesDefault {
+		return presetLimits[part.Str("resourcesPreset")]
+	}
+
+	limits := presetLimits[c.preset.Limits]
+	limits.Chart = c.preset.Name
+	return limits
+}
+
 // machine returns the servers of a part of the chart. replicas are the keys that can hold their number.
 func (c *chartReader) machine(name, role string, part *source.Tree, replicas ...string) *deployment.Machine {
 	m := &deployment.Machine{Model: c.model, Role: role, Name: name, Style: product.YamlStyle, Counted: true, At: source.OrPlace(part.Place(), c.At)}
@@ -206,10 +222,7 @@ func (c *chartReader) machine(name, role string, part *source.Tree, replicas ...
 		m.Counted, m.CountFrom, m.CountWhy = false, source.Assumed, i18n.T("assumed: no file sets it")
 	}
 	m.Version = c.brokerVersion(part)
-	m.Resources = deployment.LimitsOf(part.Get("resources"))
-	if len(part.Pairs("resources")) == 0 {
-		m.Resources = presetLimits[part.Str("resourcesPreset")]
-	}
+	m.Resources = c.limitsOf(part)
 	m.Place(deployment.PlacementOf(part))
 	volume := cmp.Or(part.Get("persistence"), part.Get("persistentVolume"), part.Get("storage"))
 	m.Volumes = []deployment.Volume{c.identify(volume)}

@@ -33,6 +33,7 @@ func (c *chartReader) rabbitChart() {
 	if old {
 		t = t.Overlay(c.user.Get("rabbitmq")).Overlay(source.Nested([]string{"replicaCount"}, c.user.Get("replicas")))
 	}
+	c.legacy = old
 	m := c.machine("rabbitmq", "broker", t, "replicaCount", "replicas", "statefulset.replicas")
 	m.Under = map[string]string{"bitnami/rabbitmq": "extraConfiguration", "cloudpirates/rabbitmq": "config.extraConfiguration",
 		"groundhog2k/rabbitmq": "customConfig", "stable/rabbitmq-ha": "extraConfig"}[c.preset.Name]

@@ -179,8 +179,10 @@ func (r *Reader) strimziIgnores(it source.Item, kafka product.Version) bool {
 func (r *Reader) nodePool(t *source.Tree, shared *deployment.Machine) {
 	spec := t.Get("spec")
 	m := r.machineOf(t, spec, "kafka", "broker")
-	m.Cluster, m.Version, m.ConfigAt, m.Resources, m.TLS = shared.Cluster, shared.Version, shared.ConfigAt, m.Or(shared.Resources), shared.TLS
-	m.Under = shared.Under
+	m.Cluster, m.Version, m.ConfigAt, m.Under, m.TLS = shared.Cluster, shared.Version, shared.ConfigAt, shared.Under, shared.TLS
+	if own := spec.Peek("resources"); own == nil || own.Kind == source.Null { // a pool's block replaces the cluster's whole (KafkaPool.fromCrd)
+		m.Resources = shared.Resources
+	}
 	if m.Name == "default" && shared.Name != "" { // as its pods are called
 		m.Name = shared.Name + "-" + m.Name
 	}
