@@ -3,9 +3,7 @@ package gate
 import (
 	"cmp"
 	"maps"
-	"path"
 	"slices"
-	"strings"
 
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
@@ -19,17 +17,60 @@ type placedVolume struct {
 	at string
 }
 
-// compareStorage reports the volumes that no server has any more. Those of removed servers do not count, unless others replace them:
-// a smaller cluster, and one without volumes, are judged by their margins.
+// owner is a role of servers, or the resource of a topic or queue.
+type owner struct{ role, stream string }
+
+// holding is the volumes of an owner, and the number of its servers that have any.
+type holding struct {
+	volumes []placedVolume
+	servers int
+}
+
+func groupStorage(r *auditrecord.Record) map[owner]holding {
+	all := map[owner]holding{}
+	for _, s := range r.Storage {
+		h := all[owner{s.Role, s.Stream}]
+		h.servers += s.Servers
+		for _, v := range s.Volumes {
+			h.volumes = append(h.volumes, placedVolume{v, s.At})
+		}
+		all[owner{s.Role, s.Stream}] = h
+	}
+	return all
+}
+
+// compareStorage reports the volumes that no server has any more, or else the topics and queues whose resources are replaced.
 func (p *clusterPair) compareStorage() {
-	problem := Problem{Scenario: p.name.Scenario, System: p.name.System, Class: Regression, Failures: []string{"storage"}}
-	var causes []i18n.Text
-	for _, role := range []string{"broker", "controller", "zookeeper"} {
-		was, before := listVolumes(p.base.Record, role)
-		is, after := listVolumes(p.now.Record, role)
-		gone, added := dropCommon(was, is)
-		if added == nil && after < before {
+	was, is := groupStorage(p.base.Record), groupStorage(p.now.Record)
+	servers := []owner{{role: "broker"}, {role: "controller"}, {role: "zookeeper"}}
+	var resources []owner
+	for _, name := range slices.Sorted(maps.Keys(p.base.Record.Declared)) {
+		if p.base.Record.Declared[name] {
+			resources = append(resources, owner{auditrecord.Resource, name})
+		}
+	}
+
+	if problem, causes := p.findLosses(servers, was, is); causes != nil {
+		problem.Why = i18n.Textf("the servers get other storage, so their data is left behind (%s)", abridge(causes, "; "))
+		p.Audited = append(p.Audited, problem)
+	} else if problem, causes := p.findLosses(resources, was, is); causes != nil {
+		why := i18n.Textf("the resource is replaced, so the operator or Terraform deletes the messages (%s)", abridge(causes, "; "))
+		problem.Why = qualify(why, problem.Topics)
+		p.Audited = append(p.Audited, problem)
+	}
+}
+
+// findLosses returns a problem without its sentence, and a cause for each of its lines. The volumes of removed servers do not count, unless
+// others replace them: a smaller cluster, and one without volumes, are judged by their margins. compareManaged judges removed resources.
+func (p *clusterPair) findLosses(owners []owner, was, is map[owner]holding) (problem Problem, causes []i18n.Text) {
+	problem = Problem{Scenario: p.name.Scenario, System: p.name.System, Class: Regression, Failures: []string{"storage"}}
+	for _, o := range owners {
+		gone, added := dropCommon(was[o].volumes, is[o].volumes)
+		if len(gone) == 0 || (added == nil && is[o].servers < was[o].servers) {
 			continue
+		}
+		if o.stream != "" {
+			problem.Topics = append(problem.Topics, o.stream)
 		}
 
 		for _, old := range gone {
@@ -40,32 +81,13 @@ func (p *clusterPair) compareStorage() {
 			}
 		}
 	}
-
-	if causes != nil {
-		problem.Why = i18n.Textf("the servers get other storage, so their data is left behind (%s)", abridge(causes, "; "))
-		p.Audited = append(p.Audited, problem)
-	}
-}
-
-// listVolumes returns the volumes of the servers with a role, and the number of servers that have any.
-func listVolumes(r *auditrecord.Record, role string) (volumes []placedVolume, servers int) {
-	for _, s := range r.Storage {
-		if s.Role == role {
-			servers += s.Servers
-			for _, v := range s.Volumes {
-				volumes = append(volumes, placedVolume{v, s.At})
-			}
-		}
-	}
-	return volumes, servers
+	return problem, causes
 }
 
 // dropCommon returns the volumes that only one side has. Each stands for one of the other side, because hosts have directories of one name.
 func dropCommon(was, is []placedVolume) (gone, added []placedVolume) {
 	for _, v := range is {
-		i := slices.IndexFunc(was, func(old placedVolume) bool {
-			return listOwnNames(old.VolumeID, v.VolumeID)+listOwnNames(v.VolumeID, old.VolumeID) == ""
-		})
+		i := slices.IndexFunc(was, func(old placedVolume) bool { return listChangedKeys(old.VolumeID, v.VolumeID) == nil })
 		if i < 0 {
 			added = append(added, v)
 		} else {
@@ -77,38 +99,17 @@ func dropCommon(was, is []placedVolume) (gone, added []placedVolume) {
 
 // describeLoss names a volume by what tells it from the new one that is most like it, and words the change. at is the place of that one.
 func describeLoss(old placedVolume, added []placedVolume) (name, at string, cause i18n.Text) {
-	name = listOwnNames(old.VolumeID, nil)
+	whole := func(v placedVolume) string { return spellNames(v.VolumeID, listChangedKeys(v.VolumeID, nil)) }
 	if added == nil {
-		return name, "", i18n.Textf("%s is removed", name)
+		return whole(old), "", i18n.Textf("%s is removed", whole(old))
 	}
 
-	distance := func(v placedVolume) int { return len(listOwnNames(old.VolumeID, v.VolumeID)) }
+	distance := func(v placedVolume) int {
+		keys := slices.DeleteFunc(listChangedKeys(old.VolumeID, v.VolumeID), auditrecord.IsQualifier)
+		return len(spellNames(old.VolumeID, keys))
+	}
 	next := slices.MinFunc(added, func(a, b placedVolume) int { return distance(a) - distance(b) })
-	name = cmp.Or(listOwnNames(old.VolumeID, next.VolumeID), name)
-	return name, next.at, i18n.Textf(comma, i18n.Raw(name+" -> "+cmp.Or(listOwnNames(next.VolumeID, old.VolumeID), listOwnNames(next.VolumeID, nil))), next.at)
-}
-
-// listOwnNames returns the names of a volume that another cannot have, as KEY=NAME,KEY=NAME.
-func listOwnNames(v, other auditrecord.VolumeID) string {
-	var names []string
-	for _, key := range slices.Sorted(maps.Keys(v)) {
-		if !mayBeEqual(v[key], other[key]) {
-			names = append(names, key+"="+strings.TrimPrefix(v[key], auditrecord.Unknown+"_")) // Compose prefixes the name of its project
-		}
-	}
-	return strings.Join(names, ",")
-}
-
-// mayBeEqual reports whether two names can be the same. If both have unknown parts, those are taken to be the same, or else *_data could be *_new_data.
-func mayBeEqual(a, b string) bool {
-	if a == b || a == auditrecord.Unknown || b == auditrecord.Unknown {
-		return true
-	}
-	if strings.Contains(b, auditrecord.Unknown) {
-		a, b = b, a
-	}
-
-	flat := strings.NewReplacer("/", " ") // so that an unknown part can hold several folders
-	matches, _ := path.Match(flat.Replace(a), flat.Replace(b))
-	return matches && !strings.Contains(b, auditrecord.Unknown)
+	keys := listChangedKeys(old.VolumeID, next.VolumeID)
+	name = cmp.Or(spellNames(old.VolumeID, keys), whole(old))
+	return name, next.at, i18n.Textf(comma, i18n.Raw(name+" -> "+cmp.Or(spellNames(next.VolumeID, keys), whole(next))), next.at)
 }

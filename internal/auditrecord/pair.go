@@ -3,6 +3,7 @@ package auditrecord
 import (
 	"cmp"
 	"fmt"
+	"maps"
 	"slices"
 )
 
@@ -24,10 +25,7 @@ func (c *Cluster) listSigns() []sign {
 		system = r.Scenario + " " + c.Name
 	}
 
-	var volumes []VolumeID
-	for _, s := range r.Storage {
-		volumes = append(volumes, s.Volumes...)
-	}
+	addresses, volumes, projects := r.listAddresses()
 
 	var hosts, findings []string
 	for _, h := range c.Hosts {
@@ -40,8 +38,9 @@ func (c *Cluster) listSigns() []sign {
 	return []sign{
 		makeSign(c.Source.Pair > 0, c.Source.Pair),
 		makeSign(c.Source.Path != "", c.Source.Path, system),
-		makeSign(r.Digest != "", r.Digest, findings, volumes), // the findings show what no simulation does, such as a missing volume
+		makeSign(r.Digest != "", r.Digest, findings, addresses), // the findings show what no simulation does, such as a missing volume
 		makeSign(c.Source.File != "", c.Source.File, system, volumes),
+		makeSign(projects != nil, projects, volumes),
 		makeSign(r.Digest != "", r.Digest, findings),
 		makeSign(c.Source.File != "", c.Source.File, system),
 		makeSign(true, r.Scenario, c.Name),
@@ -51,6 +50,24 @@ func (c *Cluster) listSigns() []sign {
 		makeSign(true, hosts),
 		makeSign(true),
 	}
+}
+
+// listAddresses returns the servers' volumes with and without their qualifiers, and the Compose projects among those.
+func (r *Record) listAddresses() (whole, unqualified []VolumeID, projects []string) {
+	for _, s := range r.Storage {
+		if s.Role == Resource {
+			continue
+		}
+		for _, v := range s.Volumes {
+			names := maps.Clone(v)
+			maps.DeleteFunc(names, func(key, _ string) bool { return IsQualifier(key) })
+			whole, unqualified = append(whole, v), append(unqualified, names)
+			if v[Project] != "" {
+				projects = append(projects, v[Project])
+			}
+		}
+	}
+	return whole, unqualified, projects
 }
 
 // Unpaired stands in the result of Pair for a cluster without a counterpart.

@@ -71,6 +71,7 @@ func (s *side) add(clusters []*importer.Cluster, files ...string) {
 // readSides reads both sides. Only the work tree has to be free of errors, because a change can repair the revision's.
 func (ch *Change) readSides() error {
 	tree, paths := ch.tree, ch.opt.Paths
+	ch.opt.Reading.NameFromRoot = tree.NameFromRoot
 	disk, err := inputs.Confine(ch.opt.Reading, append([]string{tree.Top}, paths...), ch.opt.Roots) // a removed path does not add its repository to the root
 	if err != nil {
 		return err

@@ -246,7 +246,7 @@ func (r *clusterReader) clusters() []*Cluster {
 		c.fillOrigins()
 		r.traceToValues(c)
 		c.Reading.Servers, c.origin = serversOf(machines), origin{checks: r.checks, cluster: k.cluster, machines: machines}
-		c.Reading.Storage = listStorage(machines)
+		c.Reading.Storage = r.listStorage(k.model, k.cluster, machines)
 		r.locate(machines, c)
 		c.Name, c.Title = entryName(k.cluster, k.model, out), title(k.cluster, k.model, machines)
 		for i := told; i < len(r.Log.Warnings); i++ {

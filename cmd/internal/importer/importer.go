@@ -68,6 +68,9 @@ type Options struct {
 	List func(folder string) ([]string, error)
 	// Executable reports whether a file has the permission to be executed; nil: every file is taken to have it.
 	Executable func(name string) bool
+	// NameFromRoot returns the path of a folder from the root of its repository, beginning with "./"; nil: the files may be copies, so
+	// their folder names no storage.
+	NameFromRoot func(name string) string
 	// Chart is the Helm chart of values files, as NAME or NAME@VERSION with a name of Charts; "": the keys tell it.
 	Chart string
 	// Profiles are the active profiles of Compose files and of Spring Boot.

@@ -8,12 +8,36 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/image"
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
 	"github.com/mqsim/mqsim/internal/auditrecord"
+	"github.com/mqsim/mqsim/result"
 )
 
 // This file says where the servers of a cluster keep their data, so that the gate notices a change that leaves it behind.
 
 // listStorage returns Reading.Storage.
-func listStorage(machines []*deployment.Machine) (list []auditrecord.Storage) {
+func (r *clusterReader) listStorage(model, cluster string, machines []*deployment.Machine) []auditrecord.Storage {
+	list := listVolumes(machines)
+	add := func(stream string, at Place, resources ...deployment.Volume) {
+		for _, v := range resources {
+			list = append(list, auditrecord.Storage{Role: auditrecord.Resource, Stream: stream, Servers: 1, At: fmt.Sprint(at.File, ":", at.Line),
+				Volumes: []auditrecord.VolumeID{markUnknown(v)}})
+		}
+	}
+
+	switch model {
+	case "kafka":
+		for _, t := range r.topicsOf(cluster) {
+			add(result.Plain(t.Name), t.At, t.Addresses...)
+		}
+	case "rabbitmq":
+		for _, q := range r.Out.Definitions.Queues {
+			add(result.Plain(auditrecord.NameDeclared(q.Vhost, q.Name)), q.At, q.Addresses...)
+		}
+	}
+	return list
+}
+
+// listVolumes returns the volumes of the servers that keep their data.
+func listVolumes(machines []*deployment.Machine) (list []auditrecord.Storage) {
 	for _, m := range machines {
 		s := auditrecord.Storage{Role: m.Role, Servers: max(m.Count, 1), At: fmt.Sprint(m.At.File, ":", m.At.Line)}
 		if m.Role == "broker" && !deployment.IsBroker(m) {

@@ -34,6 +34,7 @@ type Container struct {
 	Examples            []string       // the examples that stand in for missing files of variables
 	Hosts               []string       // names by which other containers reach it
 	Hostname            string         // its own name; "" if that is not known
+	Subdomain           string         // the Service that governs its StatefulSet
 	Node                string         // the machine to which it is pinned
 	NodeName            string         // of RabbitMQ, which names its data directory after it; "" if it is not known
 	DataDir             string         // "" if it is not known

@@ -36,9 +36,10 @@ type Queue struct {
 	Cluster     string // that a resource refers to
 	Durable     bool
 	AutoDelete  bool
-	Managed     bool   // it is deleted with its resource
-	Listed      bool   // by the management API, so it is the queue as it runs
-	Kind        string // classic, quorum, stream, "" = the default
+	Managed     bool     // it is deleted with its resource
+	Addresses   []Volume // of the resources that create it
+	Listed      bool     // by the management API, so it is the queue as it runs
+	Kind        string   // classic, quorum, stream, "" = the default
 	Items       source.Items
 	At          source.Place
 }

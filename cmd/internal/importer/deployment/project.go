@@ -10,6 +10,7 @@ import (
 	"github.com/compose-spec/compose-go/v2/format"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
 )
 
@@ -60,14 +61,35 @@ const Invented = "x-invented"
 func (p *Project) identify(m Mount, subpath string) Volume {
 	declared := p.Volumes.Peek(m.Volume)
 	if folder := cmp.Or(m.Source, declared.Str("driver_opts", "device")); folder != "" {
-		return Volume{"directory": folder}
+		v := Volume{"directory": folder}
+		if strings.HasPrefix(folder, ".") { // git moves the Compose file, but not the data beside it
+			v[auditrecord.Folder] = p.Folder
+		}
+		return v
 	}
 
-	name := m.Volume
-	if p.Script == nil && cmp.Or(declared.Str("external"), "false") == "false" { // the default is the name of a folder on the host
-		name = cmp.Or(p.Env["COMPOSE_PROJECT_NAME"], p.Name.Str(), source.UnknownValue) + "_" + name
+	v := Volume{"volume": cmp.Or(declared.Str("name"), declared.Str("external", "name")), "directory": subpath}
+	switch written := cmp.Or(p.Env["COMPOSE_PROJECT_NAME"], p.Name.Str()); {
+	case v["volume"] != "":
+	case p.Script != nil || cmp.Or(declared.Str("external"), "false") != "false":
+		v["volume"] = m.Volume
+	default:
+		v["volume"], v[auditrecord.Project] = cmp.Or(written, source.UnknownValue)+"_"+m.Volume, cmp.Or(written, p.defaultName())
 	}
-	return Volume{"volume": cmp.Or(declared.Str("name"), declared.Str("external", "name"), name), "directory": subpath}
+	return v
+}
+
+var notInProjectName = lazyregexp.New(`^[^a-z0-9]+|[^a-z0-9_-]`)
+
+// defaultName returns the name that Compose makes of the project's folder, followed by a slash; "" if the folder is not known.
+func (p *Project) defaultName() string {
+	switch p.Folder {
+	case "":
+		return ""
+	case "./":
+		return p.Folder
+	}
+	return notInProjectName.ReplaceAllString(strings.ToLower(path.Base(p.Folder)), "") + "/"
 }
 
 // Project is a Compose file with the files that override it and those that it includes.
@@ -83,7 +105,8 @@ type Project struct {
 	Configs, Secrets, Volumes *source.Tree
 	Script                    *Container // the script that starts the services with docker run; nil for a Compose file
 
-	Dir string // the folder of the Compose file on the script's host
+	Dir    string // the folder of the Compose file on the script's host
+	Folder string // the folder of the Compose file from the root of its repository, which is ./; "" if that is not known
 
 	Names        []string            // all by which the containers can be reached
 	Networks     *source.Tree        // that the files declare

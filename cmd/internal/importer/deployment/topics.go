@@ -35,6 +35,7 @@ type Topic struct {
 	At            source.Place
 
 	Managed   bool         // it is deleted with its resource
+	Addresses []Volume     // of the resources that create it
 	Resource  bool         // of Terraform
 	ClusterAt source.Place // of the resource that it names as its cluster
 }

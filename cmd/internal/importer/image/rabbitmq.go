@@ -12,6 +12,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/native"
 	"github.com/mqsim/mqsim/cmd/internal/importer/product"
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
 	"github.com/mqsim/mqsim/models"
 )
@@ -176,7 +177,7 @@ func (s *Server) rabbitDisk(env source.Items) {
 	}
 	for _, v := range s.Volumes {
 		if !env.Has("RABBITMQ_MNESIA_DIR") && !env.Has("MNESIA_DIR") {
-			v["node"] = cmp.Or(m.Node.Name, source.UnknownValue)
+			v["node"], v[auditrecord.NodeName] = cmp.Or(m.Node.Name, source.UnknownValue), s.spellNodeName()
 		}
 	}
 	if m.Node.Name == "" {
@@ -187,6 +188,23 @@ func (s *Server) rabbitDisk(env source.Items) {
 	if m.Disk == deployment.DiskKept {
 		s.checkNodeName(cmp.Or(env.Find("RABBITMQ_NODENAME"), env.Find("RABBITMQ_NODE_NAME"), env.Find("NODENAME")))
 	}
+}
+
+// spellNodeName returns the node's name as far as it is known, or "". The first pod of a StatefulSet stands for all.
+func (s *Server) spellNodeName() string {
+	n, pod := s.Machine.Node, s.Name+"-0"
+	name := cmp.Or(n.Name, n.Written.Value, "rabbit")
+	switch hasHost := strings.Contains(name, "@"); {
+	case !s.Numbered && hasHost:
+		return name
+	case hasHost:
+		return strings.NewReplacer(deployment.PodName, pod, deployment.PodIndex, "0").Replace(name)
+	case !s.Numbered || s.Preset.Name != "rabbitmq" || s.Trace.Incomplete() || source.Unset(source.Revealed(name)):
+		return ""
+	case n.LongNames: // the pod's full name has the Service that governs it
+		return name + "@" + pod + "." + s.Subdomain + "." + source.UnknownValue
+	}
+	return name + "@" + pod
 }
 
 // oldDiskLimit returns the setting in RABBITMQ_DISK_FREE_LIMIT, which Bitnami's image reads as an Erlang term up to 3.8.3

@@ -56,6 +56,7 @@ func (r *Store) PodContainers(t *source.Tree) []*deployment.Container {
 		}
 		c.Hosts, c.Placement = []string{name, t.Str("spec", "serviceName")}, deployment.PlacementOf(pod)
 		c.Hostname, c.Numbered = pod.Str("hostname"), t.Str("kind") == "StatefulSet"
+		c.Subdomain = t.Str("spec", "serviceName")
 		if strings.Contains(t.Str("apiVersion"), "beta") { // early versions of Kubernetes took it from an annotation
 			c.Hostname = cmp.Or(c.Hostname, t.Str("spec", "template", "metadata", "annotations", "pod.beta.kubernetes.io/hostname"))
 		}

@@ -29,6 +29,8 @@ type Options struct {
 	Version  string
 	Chart    string
 	Profiles []string
+
+	NameFromRoot func(name string) string
 }
 
 // FilesInUse returns the given files, those that were read for them, and the scripts that are mounted into servers.

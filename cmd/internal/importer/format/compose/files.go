@@ -67,7 +67,18 @@ func (r *Reader) Projects(files []*source.Tree) []*deployment.Project {
 		}
 		r.addFile(out[len(out)-1], file, 0)
 	}
+
+	for _, p := range out {
+		isStack := slices.ContainsFunc(p.Services.Pairs(), func(s source.Key) bool { return isInSwarm(s.Value) }) // its command names it
+		if r.Options.NameFromRoot != nil && !isStack {
+			p.Folder = r.Options.NameFromRoot(filepath.Dir(p.At.File))
+		}
+	}
 	return out
+}
+
+func isInSwarm(service *source.Tree) bool {
+	return service.Has("deploy", "placement") || service.Has("deploy", "mode")
 }
 
 // withOverride returns a file together with the override file that Compose merges into it. For an override file, which

@@ -342,7 +342,7 @@ func configMount(v *source.Tree, folder string, defined *source.Tree) deployment
 // connect gives a container its names, ports and network namespace.
 func connect(p *deployment.Project, c *deployment.Container, t *source.Tree) {
 	n := &deployment.Network{Project: p, Namespace: "service:" + c.Name, Published: map[string]string{}, PortsAt: t.PlaceOf("ports"),
-		Swarm: t.Has("deploy", "placement") || t.Has("deploy", "mode"),
+		Swarm: isInSwarm(t),
 		Extra: map[string]string{}, Placed: source.Words(t.Get("deploy", "placement", "constraints"))}
 	if mode := cmp.Or(t.Str("network_mode"), t.Str("net")); mode == deployment.HostNamespace || strings.Contains(mode, ":") {
 		n.Namespace = strings.Replace(mode, "container:", "service:", 1)

@@ -225,7 +225,7 @@ func (c *chartReader) machine(name, role string, part *source.Tree, replicas ...
 	m.Resources = c.limitsOf(part)
 	m.Place(deployment.PlacementOf(part))
 	volume := cmp.Or(part.Get("persistence"), part.Get("persistentVolume"), part.Get("storage"))
-	m.Volumes = []deployment.Volume{c.identify(volume)}
+	m.Volumes = []deployment.Volume{c.identify(name, part, volume)}
 	m.DiskClass = cmp.Or(volume.Str("storageClass"), volume.Str("storageClassName"))
 	switch {
 	case volume.Str("enabled") == "false":
@@ -247,23 +247,6 @@ func (c *chartReader) machine(name, role string, part *source.Tree, replicas ...
 		}
 	}
 	return m
-}
-
-// identify returns the claim that the values name, or else the chart's full name, after which its claims are named. By Helm's convention,
-// that is the name of the release, followed by that of the chart unless it contains it.
-func (c *chartReader) identify(volume *source.Tree) deployment.Volume {
-	namespace := cmp.Or(c.Values.Str("namespaceOverride"), c.Namespace)
-	if claim := cmp.Or(volume.Str("existingClaim"), volume.Str("persistentVolumeClaimName")); claim != "" {
-		return deployment.Volume{"claim": claim, "namespace": namespace}
-	}
-
-	chart, full := cmp.Or(c.Values.Str("nameOverride"), c.model), c.Name
-	if full == "" {
-		full = source.UnknownValue + chart + source.UnknownValue
-	} else if !strings.Contains(full, chart) {
-		full += "-" + chart
-	}
-	return deployment.Volume{"fullname": cmp.Or(c.Values.Str("fullnameOverride"), full), "namespace": namespace}
 }
 
 // brokerVersion returns the version of the image, or else that of the chart's default image.

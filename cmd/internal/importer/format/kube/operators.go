@@ -23,8 +23,13 @@ func (r *Reader) machineOf(t, spec *source.Tree, model, role string) *deployment
 	m := &deployment.Machine{Model: model, Role: role, Name: source.NameOf(t), Style: product.YamlStyle, Counted: true, At: t.At}
 	r.SetCount(m, spec.Get("replicas"), 1)
 	m.Resources = deployment.LimitsOf(spec.Get("resources"))
-	m.Volumes = []deployment.Volume{{t.Str("kind"): m.Name, "namespace": source.NamespaceOf(t)}} // operators name their claims after the resource
+	m.Volumes = []deployment.Volume{addressOf(t)} // operators name their claims after the resource
 	return m
+}
+
+// addressOf returns what tells a resource from all others. Kubernetes cannot rename one, so another address is another resource.
+func addressOf(t *source.Tree) deployment.Volume {
+	return deployment.Volume{t.Str("kind"): source.NameOf(t), "namespace": source.NamespaceOf(t)}
 }
 
 // normalised writes numbers such as 1e+09 as Kubernetes stores them.
@@ -67,6 +72,7 @@ func (r *Reader) topicResource(t *source.Tree) {
 		replicas = "replicationFactor"
 	}
 	topic.Partitions, topic.Items, topic.Managed = spec.Num(1, partitions), normalised(spec.Settings(config)), managed
+	topic.Addresses = append(topic.Addresses, addressOf(t))
 	r.ReplicationFactor(topic, spec.Get(replicas), 0)
 	r.Log.AccountForKeys("kafka", spec, topicKeys)
 }
@@ -345,6 +351,7 @@ func (r *Reader) topology(t *source.Tree, kind string) {
 		b.Operator = append(b.Operator, native.PolicyOf(spec, spec.Str("applyTo"), spec.Get("definition")))
 	case "Queue":
 		q := r.native.Queue(spec, spec.Str("durable") == "true") // the operator's default is false
+		q.Addresses = append(q.Addresses, addressOf(t))
 		q.Managed = spec.Str("deletionPolicy") != "retain" && spec.Str("deleteIfEmpty") != "true"
 	case "Vhost":
 		b.SetDefaultType(spec.Str("name"), r.native.QueueType(spec.Get("defaultQueueType")))

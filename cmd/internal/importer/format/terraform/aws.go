@@ -24,7 +24,7 @@ import (
 var knownModule = lazyregexp.New(`terraform-aws-modules/.*msk|cloudposse/.*msk`)
 
 // managed returns the brokers of a managed cluster, under a name that no other cluster has. fixed are arguments that cannot change.
-func (m *Module) managed(b *hclsyntax.Block, model string, fixed ...[]string) *deployment.Machine {
+func (m *Module) managed(b *hclsyntax.Block, model string, fixed []fixedArgument) *deployment.Machine {
 	name := b.Labels[len(b.Labels)-1]
 	if own := m.own(b, "cluster_name", "broker_name", "name").Str(); own != "" && !source.Unset(own) {
 		name = own
@@ -41,7 +41,11 @@ func (m *Module) managed(b *hclsyntax.Block, model string, fixed ...[]string) *d
 
 // service reads a cluster of a managed service that does not tell all about its brokers.
 func (m *Module) service(b *hclsyntax.Block, p *product.Preset) {
-	broker := m.managed(b, "kafka")
+	var fixed []fixedArgument
+	if p.Name == "MSK Serverless" {
+		fixed = fixedInServerless
+	}
+	broker := m.managed(b, "kafka", fixed)
 	why := i18n.Textf("assumed: %s manages its brokers and their replication", p.Name)
 	broker.Count, broker.CountFrom, broker.CountWhy = deployment.AssumedZones, source.Assumed, why
 	broker.Defaults = p.Items(p.Settings, broker.At)
@@ -75,14 +79,12 @@ func (m *Module) amazonMQ(b *hclsyntax.Block) {
 		m.r.Log.Skip(placeOfRange(b.TypeRange), b.Labels[len(b.Labels)-1], "it runs a product that is not simulated")
 		return
 	}
-	node, mode := m.managed(b, "rabbitmq", fixedInMQ...), m.own(b, "deployment_mode")
+	node, mode := m.managed(b, "rabbitmq", fixedInMQ), m.own(b, "deployment_mode")
 	node.Style, node.Count, node.CountAt, node.Version = product.ConfStyle, 1, mode.Place(), product.PlainVersion("rabbitmq", m.own(b, "engine_version"))
 	node.Resources, node.TLS.Clients = deployment.InstanceType(m.own(b, "host_instance_type").Str()), true // it has only amqps
 	if source.Unset(mode.Str()) {
 		m.r.Log.Undetermined("rabbitmq", mode.At, "deployment_mode")
 	}
-	node.Volumes[0]["deployment_mode"] = strings.ToUpper(cmp.Or(mode.Str(), "SINGLE_INSTANCE"))
-	node.Volumes[0]["publicly_accessible"] = cmp.Or(m.own(b, "publicly_accessible").Str(), "false")
 	node.Placement.Spread = mode.Str() == "CLUSTER_MULTI_AZ"
 	if node.Placement.Spread {
 		node.Count = 3
@@ -107,7 +109,7 @@ func (m *Module) amazonMQ(b *hclsyntax.Block) {
 
 // cluster reads an aws_msk_cluster, or a call of one of the usual modules that create one.
 func (m *Module) cluster(b *hclsyntax.Block) {
-	broker := m.managed(b, "kafka", fixedInMSK...)
+	broker := m.managed(b, "kafka", fixedInMSK)
 	name := broker.Name
 	broker.Under = "server_properties"
 	m.checkCluster(b)
@@ -146,7 +148,6 @@ func (m *Module) cluster(b *hclsyntax.Block) {
 	instance := m.attribute(b.Body, "instance_type", "broker_node_instance_type", "broker_instance_type").Str()
 	express := strings.HasPrefix(instance, "express.")
 	broker.Resources, broker.TLS = deployment.InstanceType(instance), m.encryptionInTransit(b)
-	broker.Volumes[0]["in_cluster"] = strconv.FormatBool(broker.TLS.Servers)
 	broker.DiskClass = m.attribute(b.Body, "volume_throughput").Str()
 	if source.Unset(written.Str()) {
 		broker.Version = product.Version{}
@@ -175,7 +176,7 @@ func (m *Module) cluster(b *hclsyntax.Block) {
 func (m *Module) encryptionInTransit(b *hclsyntax.Block) deployment.TLS {
 	return deployment.TLS{
 		Clients: !strings.Contains(m.attribute(b.Body, "client_broker", "encryption_in_transit_client_broker").Str(), "PLAINTEXT"),
-		Servers: m.attribute(b.Body, "in_cluster", "encryption_in_transit_in_cluster", "encryption_in_cluster").Str() != "false",
+		Servers: m.attribute(b.Body, append([]string{"in_cluster"}, inClusterAliases...)...).Str() != "false",
 	}
 }
 

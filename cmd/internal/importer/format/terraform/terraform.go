@@ -43,6 +43,7 @@ type Module struct {
 	current   evaluation
 	evaluated []hcl.Expression // for the blocks that deploy a part of a cluster, and for the one that is being read
 	prefix    string           // of the addresses in a module that another one calls
+	moves     []move           // its own, and those of the modules that call it
 	depth     int              // of calls of modules
 	nested    int              // locals and templates that are being evaluated
 }
@@ -155,7 +156,7 @@ func (m *Module) localSource(b *hclsyntax.Block) (at source.Place, ok bool) {
 // call evaluates a local module with the arguments of a block.
 func (m *Module) call(b *hclsyntax.Block, source source.Place) *Module {
 	callee := m.r.loadModule(source, nil)
-	callee.depth, callee.prefix = m.depth+1, m.spellAddress(b)+"."
+	callee.depth, callee.prefix, callee.moves = m.depth+1, m.spellInstance(b)+".", slices.Clone(m.moves)
 	m.pass(b, callee)
 	callee.evaluate()
 	return callee
@@ -359,7 +360,7 @@ func (m *Module) topicResource(b *hclsyntax.Block) {
 	name := m.attribute(b.Body, "name", "topic_name", "topic_id").Str()
 	delete(m.r.Out.TopicIndex, [2]string{name, ""}) // two resources are never one topic
 	t := m.r.Out.Topic(name, "", placeOfRange(b.TypeRange))
-	t.Resource, t.Managed, t.ClusterAt = true, true, m.referencedCluster(b)
+	t.Resource, t.Managed, t.ClusterAt, t.Addresses = true, true, m.referencedCluster(b), []deployment.Volume{m.locate(b)}
 	t.Partitions = m.attribute(b.Body, "partitions", "partition_count", "partitions_count").Num(1)
 	m.r.ReplicationFactor(t, m.attribute(b.Body, "replication_factor", "replication"), 0)
 	config := m.attribute(b.Body, "config", "configs")
@@ -427,7 +428,8 @@ func (m *Module) rabbitResource(b *hclsyntax.Block) {
 		}
 	}
 	if b.Labels[0] == "rabbitmq_queue" {
-		m.r.native.Queue(spec, get("durable").Str() == "true").Managed = true
+		q := m.r.native.Queue(spec, get("durable").Str() == "true")
+		q.Managed, q.Addresses = true, []deployment.Volume{m.locate(b)}
 	} else {
 		m.r.Out.Definitions.Policies = append(m.r.Out.Definitions.Policies, native.PolicyOf(spec, get("apply_to").Str(), get("definition")))
 	}

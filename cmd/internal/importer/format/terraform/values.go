@@ -167,6 +167,7 @@ func (m *Module) evaluate() {
 		"module": cty.DynamicVal, "local": cty.DynamicVal,
 		"path": cty.ObjectVal(map[string]cty.Value{"module": cty.StringVal("."), "root": cty.StringVal("."), "cwd": cty.StringVal(".")})}}
 	m.scope.Variables["var"] = m.variables()
+	m.moves = append(m.moves, m.listMoves()...)
 	for _, b := range m.blocks {
 		if b.Type == "resource" && len(b.Labels) == 2 {
 			m.scope.Variables[b.Labels[0]] = cty.DynamicVal
