@@ -126,6 +126,11 @@ func (c *Comparison) judgePairs(before, after []auditedCluster, pairs []int) (go
 
 // judgeNewCluster fails the critical findings of a cluster that has no baseline.
 func (c *Comparison) judgeNewCluster(now auditedCluster) {
+	if now.Source.IsRepaired {
+		c.reportRepair(now)
+		return
+	}
+
 	p, n := &clusterPair{Comparison: c, name: now.run(), now: &now}, len(now.Findings)
 	c.clusters = append(c.clusters, p)
 	for _, f := range now.Findings {
@@ -177,9 +182,14 @@ func (c *Comparison) judgeCluster(base, now auditedCluster) {
 	if p.reportLostFiles() {
 		return
 	}
+	if p.repairsFile() {
+		c.reportRepair(now)
+		return
+	}
 	c.clusters = append(c.clusters, p)
 
 	known := len(c.Audited)
+	p.reportGuesses()
 	p.compareFacts(&base, &now, Regression)
 	breaks := !base.hasDefect() && now.hasDefect()
 	if !breaks {

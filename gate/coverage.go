@@ -53,12 +53,12 @@ func (p *clusterPair) noteUnchanged(item auditrecord.Item) {
 func (p *clusterPair) compareUnplayed() {
 	for _, e := range p.now.Events {
 		played := !slices.ContainsFunc(p.base.Events, func(was auditrecord.Event) bool { return was.ID == e.ID && !was.Unplayed.IsZero() })
-		why := e.Unplayed
+		why, reason := e.Unplayed, notAudited
 		switch {
 		case e.Unplayed.IsZero() && played:
 			continue
 		case e.Unplayed.IsZero():
-			why = i18n.Textf("the baseline could not be simulated: %s", e.Text)
+			why, reason = i18n.Textf("the baseline could not be simulated: %s", e.Text), InvalidRuns // a repair
 		case e.ID == healthyID:
 			why = i18n.Textf(colon, i18n.T("the cluster does not work even without a failure"), why)
 		default:
@@ -68,7 +68,7 @@ func (p *clusterPair) compareUnplayed() {
 		if played {
 			p.report(Problem{Class: Regression, Failures: []string{e.ID}, Why: why}, p.keys)
 		} else {
-			p.decline(p.name, notAudited, nil, why, p.name.exemption(e.ID))
+			p.decline(p.name, reason, nil, why, p.name.exemption(e.ID))
 		}
 		if e.ID == healthyID { // then no failure was simulated either
 			return

@@ -180,7 +180,7 @@ func (p *clusterPair) findChanges(without, with *auditedCluster) (list []*change
 }
 
 // findAffected returns the topics for which an effect is new. A topic that the other audit lacks is compared with those that
-// only that one has, since it may have been renamed, and otherwise with the safest topic there.
+// only that one has or assumes, since it may have been renamed or undeclared, and otherwise with the safest topic there.
 func (p *clusterPair) findAffected(e auditrecord.Effect, without, with *auditedCluster) *change {
 	byKind, ofSafest, ofRenamed := map[int]evidence{}, absent, strong
 	weighTopic := func(kinds []int) evidence {
@@ -198,7 +198,7 @@ func (p *clusterPair) findAffected(e auditrecord.Effect, without, with *auditedC
 	}
 	for name, kinds := range without.Record.Topics {
 		ofSafest = max(ofSafest, weighTopic(kinds))
-		if with.Record.Topics[name] == nil {
+		if with.Record.Topics[name] == nil || !without.Unseen.IsZero() {
 			ofRenamed = min(ofRenamed, weighTopic(kinds))
 		}
 	}
@@ -259,6 +259,7 @@ func (p *clusterPair) compareEffects(isWeakened bool) {
 		return
 	}
 
+	worse = p.excuseSplits(worse)
 	fails := slices.ContainsFunc(worse, func(c *change) bool { return c.evidence == strong })
 	for _, c := range worse {
 		problem := c.describe(p.now, Regression)

@@ -56,6 +56,15 @@ func (p *clusterPair) compareThroughput(budget Budget) {
 		p.decline(p.name, InvalidRuns, nil, i18n.Textf("neither side sustains any rate: %s", t.New.States[0].Limit))
 	case !p.reportOverload(keys):
 		p.reportFall(keys, budget)
+		p.warnOfOldOverload()
+	}
+}
+
+// warnOfOldOverload says that a deployment's stated load guards nothing, because the baseline did not carry it either.
+func (p *clusterPair) warnOfOldOverload() {
+	is := p.throughput.New
+	if p.now.Record.Scenario == "" && is.States[0].Value < is.Load {
+		p.decline(p.name, InvalidRuns, nil, i18n.Textf("neither side sustains the stated load of %s", wordRate(is.Load)))
 	}
 }
 

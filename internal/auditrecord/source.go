@@ -29,6 +29,10 @@ type Source struct {
 	Pair int
 	// IsUnfixed says that its audit did not search for fixes.
 	IsUnfixed bool
+	// IsRepaired says that it has no counterpart because its files had errors at the revision.
+	IsRepaired bool
+	// Guesses are the assumptions that it and its counterpart have taken from each other, and that a reader should check.
+	Guesses []result.Text
 	// Changed is what the importer does not read, and what differs between the sides. For a cluster of the revision without a
 	// counterpart, it is what can no longer be read of its files.
 	Changed []Change

@@ -148,7 +148,8 @@ func (p *plan) usualKinds() []kind {
 				out = append(out, k)
 			}
 		}
-		if p.ExplicitTopics && len(out) > 1 && p.replicasOf(&out[0]) < p.number(minISR) {
+		isUnwritable := p.ExplicitTopics && p.replicasOf(&out[0]) < p.number(minISR)
+		if len(out) > 1 && (isUnwritable || p.AssumesOwnFactors()) {
 			return out[1:] // nothing shows that a topic has the default, with which it could not be written
 		}
 		return out

@@ -23,7 +23,7 @@ func (p *plan) recordMargins() auditrecord.Margins {
 		}
 	}
 
-	if k := &p.kinds[0]; p.Model != kafka && k.isUnnamed() {
+	if k := &p.kinds[len(p.kinds)-1]; p.Model != kafka && k.isUnnamed() {
 		measure, failures := p.countTolerated(k)
 		m.Set(measure, k.text.En, failures)
 	}

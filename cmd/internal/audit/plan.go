@@ -76,7 +76,7 @@ func newPlan(c *importer.Cluster, opt Options) (*plan, error) {
 	p.victims, p.ownMinISR = p.distinctServers(), minISRsOf(p.AllStreams())
 	p.kinds, p.temporary = p.namedKinds()
 	p.kinds, p.leftOut = p.chooseKinds(p.kinds)
-	if len(p.kinds) == 0 || len(p.Streams) == 0 { // the files name none but temporary or internal ones
+	if len(p.kinds) == 0 || len(p.Streams) == 0 || p.KeepsUnnamed() { // the files name none but temporary or internal ones, or did so before
 		p.kinds = append(p.kinds, p.usualKinds()...)
 	} else if p.Model == kafka {
 		p.addAutomaticTopics()

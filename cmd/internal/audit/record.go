@@ -107,6 +107,10 @@ func (p *plan) recordSettings() map[string]auditrecord.SimulatedSetting {
 	for section := models.Broker; section < models.NumSections; section++ {
 		add(section.String()+".", "", section, p.Settings[section])
 	}
+	if p.KeepsUnnamed() {
+		add("queue.", "", models.Queue, p.Undeclared.Settings)
+		add("policy.", "", models.Policy, p.Undeclared.Policy)
+	}
 	p.recordHosts(all)
 
 	inherited := slices.Concat(p.Settings[models.Topic], p.Settings[models.Queue], p.Settings[models.Policy])

@@ -54,6 +54,7 @@ func (ch *Change) auditSides(ctx context.Context) (*gatedAudits, error) {
 		}
 	}
 	pairClusters(base, now, before, after)
+	ch.alignAssumptions(ctx, after)
 	if err := ch.checkLimit(after); err != nil {
 		return nil, err
 	}
@@ -72,7 +73,7 @@ func (ch *Change) auditSides(ctx context.Context) (*gatedAudits, error) {
 				c.source.IsUnfixed = extent == auditrecord.Unfixed
 			}
 		}
-		audits = collectSides(base, before, after, current, ch.opt.Revision)
+		audits = collectSides(base, before, after, current)
 		if !audits.needFixes() {
 			break
 		}
@@ -121,20 +122,17 @@ func (g *gatedAudits) needFixes() bool {
 	return slices.ContainsFunc(gate.CompareAudits(g.base, g.now).NotJudged, func(n gate.NotJudged) bool { return n.Reason == auditrecord.NeedsFixes })
 }
 
-// collectSides returns both sides for the gate. A cluster that could not be read or audited at the revision is neither new nor comparable,
-// so the gate gets it as not audited.
-func collectSides(base *side, before, after []*gatedCluster, current *audit.Report, revision string) *gatedAudits {
-	earlier := *current
-	after = slices.DeleteFunc(slices.Clone(after), func(c *gatedCluster) bool {
-		isRefused := func(file string) bool { return file == c.At.File || slices.Contains(c.Reading.Files, file) }
-		lacksBase := (c.pair == nil && slices.ContainsFunc(base.refused, isRefused)) || (c.pair != nil && c.pair.audit == nil)
-		if lacksBase {
-			earlier.AddError(c.source.Path, c.At, i18n.Errorf("%s has errors at %s, so there is nothing to compare with", c.At.File, revision))
+// collectSides returns both sides for the gate. A cluster that could not be read or audited at the revision is not new, but repaired.
+func collectSides(base *side, before, after []*gatedCluster, current *audit.Report) *gatedAudits {
+	for _, c := range after {
+		if c.pair != nil && c.pair.audit == nil {
+			c.pair, c.source.IsRepaired = nil, true
+		} else if c.pair == nil && base.failedToRead(c.Cluster) {
+			c.source.IsRepaired = true
 		}
-		return lacksBase
-	})
+	}
 
-	was, is := earlier.Report, current.Report
+	was, is := current.Report, current.Report
 	was.Clusters, is.Clusters = listAudits(before), listAudits(after)
 	return &gatedAudits{base: &was, now: &is, report: current, clusters: after}
 }

@@ -156,6 +156,7 @@ func read(files []File, opt Options) (*Inventory, error) {
 		c.Reading.Files, c.origin.asRead, c.origin.ignore = slices.Clone(read), new(*c), r.ignore
 		c.origin.index = i
 		r.noteSources(c, files, opt)
+		c.origin.policies = describePolicies(&r.Out.Definitions)
 		c.Title, c.streamsAsRead = result.Plain(c.Title), fmt.Sprint(c.Streams)
 		c.Reading.Skipped, c.Reading.Unread = r.Log.OmissionsOf(c.Model)
 		c.Reading.Spans = maps.Clone(spans)

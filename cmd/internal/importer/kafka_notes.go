@@ -34,17 +34,23 @@ func (k *kafkaCluster) checkOffsetsTopic() {
 // checkDefaultFactor warns of a default replication factor below min.insync.replicas if topics are not created
 // automatically. No simulated topic need have that default then.
 func (k *kafkaCluster) checkDefaultFactor() {
-	factor, least := k.Setting(models.Broker, "default.replication.factor"), k.Setting(models.Broker, "min.insync.replicas")
-	replicas, _ := strconv.Atoi(cmp.Or(factor.Written, factor.Value, "1"))
-	if n, _ := strconv.Atoi(least.Value); !k.ExplicitTopics || replicas >= n {
+	if !k.AssumesOwnFactors() {
 		return
 	}
+	least := k.Setting(models.Broker, minISR)
 	why := i18n.Msg(
 		"default.replication.factor is only %d, so a topic with that default rejects every write with acks=all; applications are assumed to set a higher factor")
 	if models.CompareVersions(k.full, "3.7") >= 0 { // Partition.effectiveMinIsr
 		why = "default.replication.factor is only %d, which caps this minimum for a topic with that default; applications are assumed to set a higher factor"
 	}
-	k.r.Log.Assume("kafka", least.At, least.Key, why, replicas)
+	k.r.Log.Assume("kafka", least.At, least.Key, why, k.findDefaultFactor())
+}
+
+// findDefaultFactor returns default.replication.factor as the files state it.
+func (c *Cluster) findDefaultFactor() int {
+	factor := c.Setting(models.Broker, "default.replication.factor")
+	replicas, _ := strconv.Atoi(cmp.Or(factor.Written, factor.Value, "1"))
+	return replicas
 }
 
 // checkTopicCommands warns of kafka-topics --zookeeper if the tool of the cluster's version does not have that option.

@@ -25,6 +25,11 @@ type origin struct {
 	index   int
 	texts   map[string]string
 	places  []Place
+
+	// What AlignAssumptions needs besides.
+	policies         string // see describePolicies
+	sharesOwnFactors bool   // see AssumesOwnFactors
+	keepsUnnamed     bool   // see KeepsUnnamed
 }
 
 // Recheck runs the start-up checks on the deployment as it would be with the cluster's present version, mode, broker settings
