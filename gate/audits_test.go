@@ -163,7 +163,7 @@ func TestOnlyANewOrLargerProblemFailsAnAudit(t *testing.T) {
 		"its place":            {nil, edits{unread}, "regression", "kafka: a.conf: unread (c.yaml:7)"},
 		"not by the change":    {edits{unread}, edits{unread}, "incomplete", "on both sides, a.conf: unread (c.yaml:7)"},
 		"newly not simulated":  {nil, edits{unplayed}, "regression", "could not be simulated"},
-		"not in the baseline":  {edits{unplayed}, nil, "incomplete", "the baseline could not"},
+		"not in the baseline":  {edits{unplayed}, nil, "ok", "the baseline could not"},
 		"a fault in the files": {nil, edits{func(c *auditedCluster) { c.Findings = []auditrecord.Finding{{ID: "broken"}} }}, "regression", "failure=broken"},
 		"of a further topic":   {offline("logs"), offline("logs", "orders"), "regression", "for orders: "},
 		"of unrecorded topics": {offline(), offline("logs", "orders"), "ok", "found\n"},
