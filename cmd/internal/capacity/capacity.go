@@ -43,7 +43,7 @@ type cluster struct {
 	sys      *scenarios.System  // with the message sizes after compression
 	load     scenarios.PeakLoad // with those before it
 	ratio    float64            // see Options.CompressionRatio
-	weights  []int              // the streams' shares of an assumed load; nil: by their partitions
+	stated   Load               // what is known about an assumed load
 	clients  int                // the producers of an assumed load, once they have been doubled
 	bench    *runner.Bench
 	progress func(run i18n.Text)
@@ -155,16 +155,21 @@ func (c *cluster) measure(ctx context.Context, target float64) (System, error) {
 	if c.statedRate() > 0 && healthy.rate() > 0 {
 		out.CatchUp = c.catchUp(healthy.best, failures[0], c.statedRate())
 	}
-	if target > 0 {
-		out.Sizing, err = c.sizeWithRange(ctx, target, append([]*search{healthy}, failures...), out.States)
+	if target == 0 {
+		return out, nil
+	}
+
+	out.Sizing, err = c.sizeWithRange(ctx, target, append([]*search{healthy}, failures...), out.States)
+	if err == nil && len(failures) > 0 {
+		out.Impact, err = failures[len(failures)-1].measureImpact(ctx, min(target, aim*healthy.rate()))
 	}
 	return out, err
 }
 
-// statedRate is the scenario's own rate; 0 if it is max, or was only assumed.
+// statedRate is the rate that the cluster has to carry; 0 if it is max, or was only assumed.
 func (c *cluster) statedRate() float64 {
 	if c.sc.Assumed.Load {
-		return 0
+		return c.stated.Rate.rate(c.load.MessageSize)
 	}
 	return float(number(c.load.Rate))
 }

@@ -8,13 +8,14 @@ import (
 	"github.com/mqsim/mqsim/internal/base/chart"
 	"github.com/mqsim/mqsim/internal/base/htmlframe"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/result"
 )
 
 //go:embed page.tmpl
 var pageTemplate string
 
-var page = htmlframe.New(pageTemplate, nil)
+var page = htmlframe.New(pageTemplate, map[string]any{"release": layout.Release})
 
 // systemPage is the part of the page for one system.
 type systemPage struct {

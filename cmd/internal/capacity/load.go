@@ -1,6 +1,7 @@
 package capacity
 
 import (
+	"cmp"
 	"context"
 	"math"
 	"slices"
@@ -27,15 +28,23 @@ func (c *cluster) assumeLoad(sc *scenarios.Scenario, written *scenarios.System) 
 
 	sys := *written
 	sys.Streams = slices.Clone(sys.Streams)
-	weights := c.weights
+	weights := c.stated.Weights
 	if weights == nil {
 		weights = expand(&sys, sc.StandsFor(written))
 	}
 	for i, weight := range weights {
 		weigh(&sys.Streams[i], weight)
+		sys.Streams[i].MessageSize = cmp.Or(c.stated.MessageSize, sys.Streams[i].MessageSize)
 	}
+
 	producers, consumers := sc.AssumesClients()
-	spreadClients(&sys, max(firstClients, c.clients), producers, consumers)
+	guess := max(firstClients, c.clients)
+	if consumers {
+		spreadConsumers(&sys, cmp.Or(c.stated.Consumers, guess))
+	}
+	if producers {
+		spreadProducers(&sys, cmp.Or(c.stated.Producers, guess))
+	}
 	return &sys
 }
 
@@ -78,31 +87,43 @@ func weigh(s *models.Stream, weight int) {
 	}
 }
 
-// spreadClients divides some producers, and as many consumers for each group, among the streams by their shares of the load.
-// It leaves the kind of clients alone whose number is not assumed.
-func spreadClients(sys *scenarios.System, total int, assumesProducers, assumesConsumers bool) {
+// countClients returns the part of some clients that a group of producers gets by its share of the load.
+func countClients(load scenarios.PeakLoad, g *models.ProducerGroup, total int) int {
+	return max(g.Count, int(math.Ceil(float64(total)*load.Share(g))))
+}
+
+// spreadProducers divides some producers among the streams.
+func spreadProducers(sys *scenarios.System, total int) {
 	load := sys.PeakLoad()
 	for _, s := range sys.Streams {
-		share := 0
 		for k := range s.Producers {
-			g := &s.Producers[k]
-			count := max(g.Count, int(math.Ceil(float64(total)*load.Share(g))))
-			share += count
-			if assumesProducers {
-				g.Count = count
-			}
-		}
-		for k := range s.Consumers {
-			if assumesConsumers {
-				s.Consumers[k].Count = max(s.Consumers[k].Count, share)
-			}
+			s.Producers[k].Count = countClients(load, &s.Producers[k], total)
 		}
 	}
 }
 
-// assumesClients reports whether the number of producers or of consumers is a guess.
+// spreadConsumers divides some consumers for each group among the streams.
+func spreadConsumers(sys *scenarios.System, total int) {
+	load := sys.PeakLoad()
+	for _, s := range sys.Streams {
+		share := 0
+		for k := range s.Producers {
+			share += countClients(load, &s.Producers[k], total)
+		}
+		for k := range s.Consumers {
+			s.Consumers[k].Count = max(s.Consumers[k].Count, share)
+		}
+	}
+}
+
+// findAssumedClients reports whether the number of producers, and that of consumers, is a guess.
+func (c *cluster) findAssumedClients() (producers, consumers bool) {
+	producers, consumers = c.sc.AssumesClients()
+	return producers && c.stated.Producers == 0, consumers && c.stated.Consumers == 0
+}
+
 func (c *cluster) assumesClients() bool {
-	producers, consumers := c.sc.AssumesClients()
+	producers, consumers := c.findAssumedClients()
 	return producers || consumers
 }
 

@@ -2,6 +2,7 @@ package capacity
 
 import (
 	"context"
+	"slices"
 
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
@@ -12,9 +13,9 @@ import (
 // This file measures the two rates that compare --against judges.
 
 // MeasureRates is for mqsim compare. It finds the sustainable rates of a system, healthy and with a broker down, and nothing else.
-// They are those of Run, unless weights replace the streams' shares of an assumed load.
-func MeasureRates(ctx context.Context, sc *scenarios.Scenario, sys *scenarios.System, weights []int) (*auditrecord.Rates, error) {
-	c := cluster{name: sys.Name, weights: weights, bench: new(runner.Bench)}.of(sc, sys)
+// They are those of Run, unless parts of an assumed load are stated.
+func MeasureRates(ctx context.Context, sc *scenarios.Scenario, sys *scenarios.System, stated Load) (*auditrecord.Rates, error) {
+	c := cluster{name: sys.Name, stated: stated, bench: new(runner.Bench)}.of(sc, sys)
 	defer c.bench.Close()
 
 	healthy, saturated, err := c.saturate(ctx)
@@ -27,7 +28,10 @@ func MeasureRates(ctx context.Context, sc *scenarios.Scenario, sys *scenarios.Sy
 
 	c = healthy.cluster
 	setup := c.setup(saturated.Measurement)
-	out := &auditrecord.Rates{Load: number(c.statedRate()), Assumed: setup.Assumed, Setup: i18n.Join(setup.items(sys.Model), "; ")}
+	out := &auditrecord.Rates{Load: number(c.statedRate()), Assumed: setup.Assumed, Setup: i18n.Join(setup.items(sys.Model, c.load.MessageSize), "; ")}
+	if out.Load > 0 {
+		out.Assumed = slices.DeleteFunc(out.Assumed, func(what string) bool { return what == assumedLoad })
+	}
 	out.States[0], out.States[1] = healthy.state().summarize(), healthy.state().summarize()
 	if healthy.rate() == 0 {
 		return out, nil

@@ -26,7 +26,7 @@ func (r *Report) Write(w io.Writer, format string, look report.Options) error {
 	case "html":
 		return r.html(w, cmp.Or(look.Lang, "en"))
 	case "markdown":
-		return r.view(look.Lang).markdown(w)
+		return r.view(look.Lang).markdown(w, look.Lang)
 	}
 	return r.view(look.Lang).text(w, look)
 }
@@ -46,6 +46,17 @@ func (v view) text(w io.Writer, look report.Options) error {
 	}
 	paragraph("", v.Title)
 	b.WriteString("\n")
+	if v.Answer != nil {
+		if err := v.Answer.Table.Text(look.Lang).Write(&b, width); err != nil {
+			return err
+		}
+		b.WriteString("\n")
+		for _, item := range append(v.Answer.Items, v.Answer.Note) {
+			paragraph("", item)
+		}
+		b.WriteString("\n")
+	}
+
 	v.Table.Rule = "─"
 	for _, row := range v.Table.Rows {
 		row[1].Text, row[3].Text = layout.Keep(row[1].Text), layout.Keep(row[3].Text)
@@ -64,7 +75,7 @@ func (v view) text(w io.Writer, look report.Options) error {
 	for _, note := range v.Notes {
 		paragraph("", note)
 	}
-	text := b.String()
+	text := layout.Release(b.String())
 	if look.ASCII {
 		text = strings.NewReplacer("×", "x", "─", "-").Replace(text)
 	}
@@ -72,9 +83,20 @@ func (v view) text(w io.Writer, look report.Options) error {
 	return err
 }
 
-func (v view) markdown(w io.Writer) error {
+func (v view) markdown(w io.Writer, lang string) error {
 	var b strings.Builder
 	b.WriteString("### " + layout.Escape(v.Title) + "\n\n")
+	if v.Answer != nil {
+		if err := v.Answer.Table.Markdown(lang).Markdown(&b); err != nil {
+			return err
+		}
+		b.WriteString("\n")
+		for _, item := range v.Answer.Items {
+			b.WriteString("- " + layout.Escape(item) + "\n")
+		}
+		b.WriteString("\n" + layout.Escape(v.Answer.Note) + "\n\n")
+	}
+
 	for _, row := range v.Table.Rows {
 		for i := range row {
 			row[i].Text = layout.Escape(row[i].Text)
@@ -92,7 +114,7 @@ func (v view) markdown(w io.Writer) error {
 	for _, note := range v.Notes {
 		b.WriteString("\n" + layout.Escape(note) + "\n")
 	}
-	_, err := io.WriteString(w, b.String())
+	_, err := io.WriteString(w, layout.Release(b.String()))
 	return err
 }
 
@@ -116,7 +138,7 @@ func (r *Report) benchmarks() (entries []benchmark) {
 				e.Extra = fmt.Sprintf("%s MB/s (%s), p50 >= %s s, p99 >= %s s\n%s", megabytes(float64(s.Bytes)), s.Basis, s.Runs[i].P50, s.Runs[i].P99, e.Extra)
 			}
 			if sys.Setup.assumes(assumedLoad) {
-				e.Extra += "\n" + i18n.Join(sys.Setup.items(sys.Model), "; ").En
+				e.Extra += "\n" + i18n.Join(sys.Setup.items(sys.Model, sys.MessageSize), "; ").En
 			}
 			entries = append(entries, e)
 		}

@@ -39,6 +39,7 @@ type System struct {
 	States  []State     `json:"states"`
 	CatchUp *CatchUp    `json:"catch_up,omitempty"`
 	Sizing  *Sizing     `json:"target,omitempty"`
+	Impact  *Impact     `json:"impact,omitempty"` // only with a target
 	Notes   []i18n.Text `json:"notes,omitempty"`
 }
 
@@ -137,6 +138,14 @@ func (r *Report) Overloaded() (names []string) {
 	return names
 }
 
+// wholeRate is the rate that is sustained with all partitions; 0 if some are offline.
+func (s State) wholeRate() float64 {
+	if s.Offline > 0 {
+		return 0
+	}
+	return s.Rate
+}
+
 // isOverloaded reports whether the scenario states a load above the sustainable one. A cluster that a failure takes down
 // altogether has an outage, which is for run and audit to judge.
 func (s State) isOverloaded(load float64) bool {
@@ -179,13 +188,13 @@ func (r *Report) Results() *result.File {
 		for _, state := range sys.States {
 			res := &result.Result{
 				Scenario: r.Scenario, System: sys.Name + "/" + string(state.Failure), Model: sys.Model, Seed: r.Seed, Digest: sys.Digest,
-				Config: sys.Config, TraceHash: state.TraceHash, Verdict: result.Pass, Metrics: result.Metrics{"sustainable_throughput": number(state.Rate)},
+				Config: sys.Config, TraceHash: state.TraceHash, Verdict: result.Pass, Metrics: result.Metrics{"sustainable_throughput": number(state.wholeRate())},
 			}
 			res.Noise = result.Metrics{"sustainable_throughput": state.Failure.noise()}
 			if state.Failure == brokerDown && sys.CatchUp != nil {
 				res.Metrics["catch_up"] = sys.CatchUp.Time
 			}
-			if sys.Sizing != nil && state.Rate < sys.Sizing.Rate {
+			if sys.Sizing != nil && state.wholeRate() < sys.Sizing.Rate {
 				res.Verdict = result.Fail
 			}
 			f.Results = append(f.Results, res)

@@ -132,7 +132,7 @@ func overfull(r result.Resource) bool {
 // find narrows the bracket, starting at a guess, until it is closed or a rate that is enough has been sustained.
 func (s *search) find(ctx context.Context, guess, enough float64) error {
 	for step := 0; !s.closed() && s.rate() < enough; step++ {
-		if step > 0 || guess <= s.rate() {
+		if step > 0 || guess <= s.rate() || (s.above != nil && guess >= s.above.offered) {
 			guess = s.next(step)
 		}
 		if err := s.try(ctx, min(round(guess), enough)); err != nil {

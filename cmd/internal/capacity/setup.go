@@ -2,6 +2,7 @@ package capacity
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"github.com/mqsim/mqsim/internal/auditrecord"
@@ -33,6 +34,8 @@ type Setup struct {
 	Uncompressed     bool    `json:"uncompressed,omitempty"`
 	// Assumed has those of cpu.cores, disk.bandwidth, disk.fsync, network.bandwidth, partitions and load that are guesses.
 	Assumed []string `json:"assumed,omitempty"`
+
+	stated Load // the parts of an assumed load that compare was given
 }
 
 const (
@@ -65,7 +68,8 @@ func (c *cluster) setup(healthy *runner.Measurement) *Setup {
 	}
 	if c.sc.Assumed.Load {
 		s.Assumed = append(s.Assumed, assumedLoad)
-		producers, consumers := c.sc.AssumesClients()
+		producers, consumers := c.findAssumedClients()
+		s.stated = c.stated
 		s.StatedProducers, s.StatedConsumers = !producers, !consumers
 	}
 	return s
@@ -82,7 +86,7 @@ func (s *Setup) marked(what string, text i18n.Text) i18n.Text {
 }
 
 // items describe the hardware and the load.
-func (s *Setup) items(model string) []i18n.Text {
+func (s *Setup) items(model string, messageSize float64) []i18n.Text {
 	if s == nil {
 		return nil
 	}
@@ -101,7 +105,7 @@ func (s *Setup) items(model string) []i18n.Text {
 	if s.TLS != "none" {
 		hardware = append(hardware, i18n.Raw("network.tls="+s.TLS))
 	}
-	clients := func(isStated bool, text i18n.Text) i18n.Text {
+	guess := func(isStated bool, text i18n.Text) i18n.Text {
 		if isStated {
 			return text
 		}
@@ -109,11 +113,14 @@ func (s *Setup) items(model string) []i18n.Text {
 	}
 	load := []i18n.Text{
 		s.marked(assumedPartitions, partitions(model, s.Partitions)),
-		clients(s.StatedProducers, i18n.Pluralf(s.Producers, "%d producer", "%d producers", s.Producers)),
-		clients(s.StatedConsumers, i18n.Pluralf(s.Consumers, "%d consumer", "%d consumers", s.Consumers)),
+		guess(s.StatedProducers, i18n.Pluralf(s.Producers, "%d producer", "%d producers", s.Producers)),
+		guess(s.StatedConsumers, i18n.Pluralf(s.Consumers, "%d consumer", "%d consumers", s.Consumers)),
 	}
 	if s.assumes(assumedLoad) {
-		load = append(load, s.marked(assumedLoad, i18n.T("the message size")))
+		load = append(load, guess(s.stated.MessageSize > 0, i18n.Textf("messages of %s B", figure(math.Round(messageSize)))))
+	}
+	if rate := s.stated.Rate.rate(messageSize); rate > 0 {
+		load = append(load, i18n.Textf("%s messages/s", figure(rate)))
 	}
 	if s.CompressionRatio > 0 {
 		load = append(load, i18n.Textf("compression ratio %s", figure(s.CompressionRatio)))

@@ -42,14 +42,21 @@ type Sizing struct {
 	Given    int       `json:"given"`
 	Smallest int       `json:"smallest,omitempty"`
 	Why      i18n.Text `json:"why"`
-	// AtLowEnd is Smallest for a real cluster that reaches only the low end of the range.
-	AtLowEnd int `json:"at_low_end,omitempty"`
+	// AtLowEnd is Smallest for a real cluster that reaches only the low end of the range. WhyNoLowEnd says why only that was not found.
+	AtLowEnd    int       `json:"at_low_end,omitempty"`
+	WhyNoLowEnd i18n.Text `json:"why_no_low_end,omitzero"`
+	// GivenMachines, Machines and MachinesAtLowEnd count the servers of Given, Smallest and AtLowEnd, coordinators included.
+	GivenMachines    int `json:"given_machines,omitempty"`
+	Machines         int `json:"machines,omitempty"`
+	MachinesAtLowEnd int `json:"machines_at_low_end,omitempty"`
 }
 
 var sizeKeys = map[string]string{"kafka": "brokers", "rocketmq": "brokerGroups", "rabbitmq": "nodes"}
 
 // worthwhile is the least gain from twice the machines at which still more are tried.
 const worthwhile = 1.1
+
+const needsReplicas i18n.Msg = "More machines alone do not help: each partition or queue needs a replica that survives the failure."
 
 // sizer searches for the smallest cluster.
 type sizer struct {
@@ -58,21 +65,32 @@ type sizer struct {
 	step     int     // sizes are multiples of it, so that zones stay equal
 	tooSmall int     // the largest size that is ruled out
 	healthy  float64 // the capacity of the given cluster
+	// known has the states of each size that was tried, the gravest first. A search for a higher rate continues them.
+	known map[int][]*search
+}
+
+// wholeRate is the rate that is sustained with all partitions; 0 if some are offline.
+func (s *search) wholeRate() float64 {
+	if s.countOffline() > 0 {
+		return 0
+	}
+	return s.rate()
 }
 
 func weakest(searches []*search) *search {
-	return slices.MinFunc(searches, func(a, b *search) int { return cmp.Compare(a.rate(), b.rate()) })
+	return slices.MinFunc(searches, func(a, b *search) int { return cmp.Compare(a.wholeRate(), b.wholeRate()) })
 }
 
 // withinRange reports whether a target is carried at the high ends of the states' ranges, but not at the low ends.
 func withinRange(target float64, states []State) bool {
-	surelyMissed := slices.ContainsFunc(states, func(s State) bool { return s.Range == nil || s.Range[1] < target })
+	surelyMissed := slices.ContainsFunc(states, func(s State) bool { return s.Range == nil || s.Offline > 0 || s.Range[1] < target })
 	return !surelyMissed && slices.ContainsFunc(states, func(s State) bool { return s.Range[0] < target })
 }
 
 // sizeWithRange sizes a cluster for the simulated rate, and for the low end of the range of its weakest state.
 func (c *cluster) sizeWithRange(ctx context.Context, target float64, given []*search, states []State) (*Sizing, error) {
-	z, err := c.size(ctx, target, given)
+	known := map[int][]*search{}
+	z, err := c.size(ctx, target, given, known)
 	if err != nil {
 		return nil, err
 	}
@@ -81,19 +99,24 @@ func (c *cluster) sizeWithRange(ctx context.Context, target float64, given []*se
 	if z.Smallest == 0 || worst == nil {
 		return z, nil
 	}
-	cautious, err := c.size(ctx, round(target*worst.offered/c.likelyRange(worst)[0]), given)
+	cautious, err := c.size(ctx, round(target*worst.offered/c.likelyRange(worst)[0]), given, known)
 	if err != nil {
 		return nil, err
 	}
-	z.AtLowEnd = cautious.Smallest
+
+	z.AtLowEnd, z.MachinesAtLowEnd = cautious.Smallest, cautious.Machines
+	if z.AtLowEnd == 0 {
+		z.WhyNoLowEnd = cautious.Why
+	}
 	return z, nil
 }
 
 // size doubles the cluster until it carries the target or stops gaining, and then bisects.
-func (c *cluster) size(ctx context.Context, target float64, given []*search) (*Sizing, error) {
+func (c *cluster) size(ctx context.Context, target float64, given []*search, known map[int][]*search) (*Sizing, error) {
 	key, worst := sizeKeys[c.sys.Model], weakest(given)
-	z := &sizer{cluster: c, step: 1, healthy: given[0].rate()}
-	z.Sizing = Sizing{Rate: target, Carried: worst.rate() >= target, Key: key, Given: int(c.sys.Set.Int(models.Topology, key))}
+	z := &sizer{cluster: c, step: 1, healthy: given[0].rate(), known: known}
+	z.Sizing = Sizing{Rate: target, Carried: worst.wholeRate() >= target, Key: key, Given: int(c.sys.Set.Int(models.Topology, key))}
+	z.GivenMachines = len(c.sys.Hosts)
 	if c.sys.Model != "rocketmq" { // a broker group brings its own replicas and spans the zones
 		z.step = max(1, len(c.sys.ZoneNames()))
 		for _, p := range given[0].trials[0].Partitions { // a default of three replicas must not shrink with the cluster
@@ -101,13 +124,22 @@ func (c *cluster) size(ctx context.Context, target float64, given []*search) (*S
 		}
 	}
 	var err error
-	if z.Carried {
+	switch {
+	case z.Carried:
 		z.Smallest = z.Given
-	} else {
+	case worst.countOffline() > 0:
+		z.Why = needsReplicas.Text()
+	default:
 		err = z.grow(ctx, worst)
 	}
 	if err == nil && z.Smallest > 0 {
 		err = z.shrink(ctx)
+	}
+
+	if z.Smallest == z.Given {
+		z.Machines = z.GivenMachines
+	} else if states := known[z.Smallest]; states != nil {
+		z.Machines = len(states[0].sys.Hosts)
 	}
 	return &z.Sizing, err
 }
@@ -130,6 +162,9 @@ func (z *sizer) grow(ctx context.Context, worst *search) error {
 		case next == nil:
 			z.Smallest = size
 			return nil
+		case next.countOffline() > 0:
+			z.Why = needsReplicas.Text()
+			return nil
 		case next.rate() <= worthwhile*worst.rate() && size >= 2*z.tooSmall:
 			z.Why = i18n.Textf("More machines alone do not help beyond %s: %s sustains %s messages/s (%s). %s",
 				z.setting(z.tooSmall), z.setting(size), figure(next.rate()), next.failure.label(), next.state().Why)
@@ -151,7 +186,7 @@ func (z *sizer) shrink(ctx context.Context) error {
 		}
 		size := (low + high) / 2 * z.step
 		failed, err := z.weakestAt(ctx, size, func(s *search) error {
-			if s.rate() >= z.Rate { // the light load was enough
+			if s.rate() >= z.Rate || (s.above != nil && s.above.offered <= z.Rate) { // an earlier run has decided it
 				return nil
 			}
 			return s.try(ctx, z.Rate)
@@ -178,6 +213,27 @@ func (z *sizer) shrink(ctx context.Context) error {
 // weakestAt measures the states of a cluster of another size, the gravest first. It returns the first that does not
 // carry the target, or nil.
 func (z *sizer) weakestAt(ctx context.Context, size int, measure func(*search) error) (*search, error) {
+	if z.known[size] == nil {
+		states, err := z.listStates(ctx, size)
+		if err != nil {
+			return nil, err
+		}
+		z.known[size] = states
+	}
+
+	for _, s := range z.known[size] {
+		if s.outage || s.countOffline() > 0 {
+			return s, nil
+		}
+		if err := measure(s); err != nil || s.rate() < z.Rate {
+			return s, err
+		}
+	}
+	return nil, nil
+}
+
+// listStates returns the searches of a cluster of another size, the gravest first.
+func (z *sizer) listStates(ctx context.Context, size int) ([]*search, error) {
 	sc, problems := z.sc.Resized(z.sys, z.Key, size)
 	if len(problems) > 0 {
 		return nil, &runner.InputError{Err: problems[:1]}
@@ -189,18 +245,8 @@ func (z *sizer) weakestAt(ctx context.Context, size int, measure func(*search) e
 	if err != nil {
 		return nil, err
 	}
+
 	states, err := c.failures(ctx, placed.Measurement, capacity)
-	if err != nil {
-		return nil, err
-	}
 	slices.Reverse(states)
-	for _, s := range append(states, healthy) {
-		if s.outage {
-			return s, nil
-		}
-		if err := measure(s); err != nil || s.rate() < z.Rate {
-			return s, err
-		}
-	}
-	return nil, nil
+	return append(states, healthy), err
 }

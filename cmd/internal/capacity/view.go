@@ -1,7 +1,6 @@
 package capacity
 
 import (
-	"cmp"
 	"math"
 	"slices"
 	"strconv"
@@ -15,6 +14,7 @@ import (
 // view is the text of a report in one language, which the table, Markdown and HTML share.
 type view struct {
 	Title    string
+	Answer   *answer // nil without a target
 	Table    layout.Table
 	Sections []section
 	Notes    []string // the last one is the method
@@ -29,7 +29,7 @@ type section struct {
 func (r *Report) view(lang string) view {
 	cpuLow, cpuHigh := impact.LimitCPU.Range()
 	waitLow, waitHigh := impact.LimitWaiting.Range()
-	v := view{Title: "mqsim capacity: " + r.Scenario, Table: r.table(lang)}
+	v := view{Title: "mqsim capacity: " + r.Scenario, Answer: r.wordAnswer(lang), Table: r.table(lang)}
 	if r.Vary != nil {
 		v.Title += ", " + r.Vary.String()
 	}
@@ -70,8 +70,12 @@ func (r *Report) table(lang string) layout.Table {
 			if sys.Setup.assumes(assumedLoad) {
 				load, assumed = i18n.T("assumed").In(lang), true
 			}
+			limit := s.limitLabel()
+			if s.Offline > 0 {
+				limit = i18n.Join([]i18n.Text{s.offlineText(), limit}, "; ")
+			}
 			t.Rows = append(t.Rows, layout.Row(name, s.Failure.label().In(lang), s.rateText(), s.rangeText(), megabytes(float64(s.Bytes)),
-				load, s.limitLabel().In(lang)))
+				load, limit.In(lang)))
 			name, headroom = "", headroom || s.Headroom != nil
 		}
 	}
@@ -104,7 +108,7 @@ func (s State) rangeText() string {
 
 // headroomText divides the ends of the range by the scenario's rate. It rounds down, so that 1 is never a shortfall.
 func (s State) headroomText(load float64) string {
-	if s.Headroom == nil || s.Range == nil {
+	if s.Headroom == nil || s.Range == nil || s.Offline > 0 {
 		return "-"
 	}
 
@@ -157,7 +161,7 @@ func (sys System) title() i18n.Text {
 }
 
 func (sys System) items() (items []i18n.Text) {
-	items = sys.Setup.items(sys.Model)
+	items = sys.Setup.items(sys.Model, sys.MessageSize)
 	for _, s := range sys.States {
 		items = append(items, i18n.Textf("%s: %s", s.label(), sentences(s.verdictOn(sys.Load), s.Why, sentences(s.Notes...))))
 		if len(s.Helps) > 0 {
@@ -166,9 +170,6 @@ func (sys System) items() (items []i18n.Text) {
 	}
 	if sys.CatchUp != nil {
 		items = append(items, i18n.Textf("catch-up: %s", sys.CatchUp.Why))
-	}
-	if sys.Sizing != nil {
-		items = append(items, sys.targetText())
 	}
 	return items
 }
@@ -183,23 +184,6 @@ func (s State) verdictOn(load float64) i18n.Text {
 		return i18n.T("The scenario's rate lies within the range, so a real cluster may not sustain it.")
 	}
 	return i18n.Text{}
-}
-
-func (sys System) targetText() i18n.Text {
-	z := sys.Sizing
-	verdict := i18n.Textf("target: %s=%d carries %s messages/s in every state.", z.Key, z.Given, figure(z.Rate))
-	if !z.Carried {
-		worst := slices.MinFunc(sys.States, func(a, b State) int { return cmp.Compare(a.Rate, b.Rate) })
-		verdict = i18n.Textf("target: %s=%d does NOT carry %s messages/s (%s).", z.Key, z.Given, figure(z.Rate), worst.Failure.label())
-	}
-	var doubt, margin i18n.Text
-	if z.WithinRange {
-		doubt = i18n.T("The target lies within the range, so a real cluster may answer otherwise.")
-	}
-	if z.AtLowEnd > 0 {
-		margin = i18n.Textf("At the low end of the range, it takes %s=%d.", z.Key, z.AtLowEnd)
-	}
-	return sentences(verdict, doubt, z.Why, margin)
 }
 
 // sentences joins the texts that are not empty into a paragraph.

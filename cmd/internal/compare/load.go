@@ -9,7 +9,9 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/mqsim/mqsim/cmd/internal/capacity"
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
@@ -17,9 +19,9 @@ import (
 
 // This file gives both sides of a cluster the scenario with which their rates are measured.
 //
-// A deployment states no load, so package capacity assumes one. Both sides get the same, so that only the cluster differs: each topic or
-// queue that both have gets a share by its larger number of partitions. Any other is idle, since a new topic does not take the traffic of
-// the old ones.
+// A deployment's files state no load, so package capacity assumes what --set leaves open. Both sides get the same, so that only the cluster
+// differs: each topic or queue that both have gets a share by its larger number of partitions. Any other is idle, since a new topic does not
+// take the traffic of the old ones.
 
 // maxMerged is the most partitions that one stream of a scenario can have.
 const maxMerged = 2000
@@ -28,8 +30,7 @@ const maxMerged = 2000
 type steady struct {
 	scenario *scenarios.Scenario
 	name     string
-	// weights has the share of each stream, if the scenario was written for a deployment that names its topics.
-	weights []int
+	load     capacity.Load // of a deployment
 }
 
 func (s steady) findSystem() *scenarios.System { return s.scenario.System(s.name) }
@@ -50,7 +51,7 @@ func (s steady) digest() string {
 	sc.Duration, sc.Warmup = 0, 0
 	sc.Drain = workload.Drain{}
 	sc.Hardware.Capacity = 0
-	return fmt.Sprintf("%x", sha256.Sum256(fmt.Appendln(nil, sc.Canonical(s.name), sc.Seed, sc.Assumed, sc.StandsFor(s.findSystem()), s.weights)))
+	return fmt.Sprintf("%x", sha256.Sum256(fmt.Appendln(nil, sc.Canonical(s.name), sc.Seed, sc.Assumed, sc.StandsFor(s.findSystem()), s.load)))
 }
 
 // topic is a topic or queue of a deployment, with its real number of partitions.
@@ -151,6 +152,13 @@ func writeSteady(own, other *importer.Cluster) (*importer.Page, []int) {
 	if c.Partitions.Value == "" && other.Partitions.Value != "" { // the change is from or to the broker's default, and no guess
 		c.Partitions = importer.Value{Name: "partitionsPerTopic", Value: "1"}
 	}
+	if weights == nil && own.KeepsUnnamed() {
+		c.Settings[models.Queue], c.Settings[models.Policy] = own.Undeclared.Settings, own.Undeclared.Policy
+	}
+	if weights == nil && (own.AssumesOwnFactors() || other.AssumesOwnFactors()) { // the audit's usual factor
+		brokers, _ := strconv.Atoi(own.Topological("brokers"))
+		c = *c.With(models.Topic, "replication.factor", strconv.Itoa(min(3, brokers)))
+	}
 
 	inv := importer.Inventory{Clusters: []*importer.Cluster{&c}}
 	return inv.Scenario([]importer.File{{}}, "en"), weights
@@ -168,5 +176,8 @@ func (s *side) loadSteady(own, other *importer.Cluster) (steady, result.Text) {
 		return steady{}, problems[0].Description()
 	}
 	sc.Assumed.Partitions = weights == nil && own.Partitions.Value == ""
-	return steady{sc, own.Model, weights}, result.Text{}
+
+	load := s.findLoad(own)
+	load.Weights = weights
+	return steady{sc, own.Model, load}, result.Text{}
 }

@@ -120,7 +120,7 @@ func (m *rateMeter) measure(ctx context.Context, name string, systems ...steady)
 
 		rates[i] = m.known[s.digest()]
 		if rates[i] == nil {
-			wg.Go(func() { rates[i], errs[i] = capacity.MeasureRates(ctx, s.scenario, s.findSystem(), s.weights) })
+			wg.Go(func() { rates[i], errs[i] = capacity.MeasureRates(ctx, s.scenario, s.findSystem(), s.load) })
 		}
 		if m.opt.Audit.Jobs == 1 {
 			wg.Wait()

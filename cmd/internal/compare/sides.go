@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mqsim/mqsim/cmd/internal/audit"
 	"github.com/mqsim/mqsim/cmd/internal/compare/git"
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/cmd/internal/importer/inputs"
@@ -31,6 +30,7 @@ type side struct {
 	written    []*scenarios.Scenario // as their files have them
 	groups     map[string][]string   // see inputs.Found.Groups
 	unread     []importer.Omission   // see inputs.Found.Unread
+	loadSets   []string              // the sets that state the load of deployments
 	// refused are the files that could not be read, and err has the problems that leave a path without a result.
 	refused []string
 	err     error
@@ -108,12 +108,7 @@ func (ch *Change) readSides() error {
 	if len(base.clusters)+len(now.clusters) == 0 {
 		return refuse("the paths have neither a scenario nor a deployment of a broker; to see why, run: mqsim audit %s", paths[0])
 	}
-
-	_ = audit.ApplySets(base.clusters, ch.opt.Sets) // the change may add the cluster that a setting is for
-	if len(now.clusters) > 0 {
-		err = audit.ApplySets(now.clusters, ch.opt.Sets)
-	}
-	return err
+	return ch.applySets()
 }
 
 func (s *side) has(path string) bool {
