@@ -101,7 +101,7 @@ function drawPractice() {
   const {card, position, again, answered, chose} = itemNow();
   if (!answered) notePlace({answer: null, chose: null}); // the round may have gone on elsewhere
   const turn = make('section', {className: 'turn'}, ...(card ? drawItem(card, position, again) : drawRoundEnd()));
-  if (card) turn.append(...(answered ? drawAnswer(card, chose) : askItem(card)));
+  if (card) turn.append(...(answered ? revealItem(card, chose) : askItem(card)));
   turn.addEventListener('click', ignoreSecondClick, true);
   turn.dataset.brokers = card?.brokers.join(' ') ?? '';
   const list = Object.assign(button(say('All questions and search'), () => page.act.go('#questions/all'), 'go'), {id: 'all-questions'});
@@ -181,7 +181,7 @@ function askItem({id, claim}) {
  * @param {Card} card
  * @param {number} [chose] the choice that was made on a claim
  */
-function drawAnswer(card, chose) {
+function revealItem(card, chose) {
   const spoken = make('div', {className: 'spoken', tabIndex: -1}, ...drawSpoken(card));
   if (card.claim) spoken.prepend(make('p', {className: 'verdict', textContent: verdictOn(card.claim, chose)}));
 
