@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"html/template"
 
+	"github.com/mqsim/mqsim/internal/checker/impact"
 	playpage "github.com/mqsim/mqsim/report/page"
 	"github.com/mqsim/mqsim/result"
 )
@@ -19,6 +20,8 @@ func player(f *result.File, seeds []SeedFindings, lang string) template.HTML {
 		}
 		c := *r // without what the page does not show
 		c.Events, c.Flow, c.Fidelity, c.Why, c.Config.Defaults, c.Spread = nil, nil, nil, nil, nil, nil
+		c.Picture = new(*r.Picture)
+		impact.RecordFigures(&c) // a result of an earlier release lacks them
 		few.Results = append(few.Results, &c)
 	}
 	if few.Results == nil {

@@ -24,8 +24,11 @@ type Picture struct {
 	Sequences []*Sequence `json:"sequences,omitempty"`
 	// Block tells the run as a report does; it is absent if nothing notable happened.
 	Block *Block `json:"block,omitempty"`
-	// Downtime has the figures of a report's table.
-	Downtime Downtime `json:"downtime,omitzero"`
+	// Downtime and Counts are the figures of a report's table. Counts has the harmed messages by kind, unless there are none.
+	Downtime Downtime           `json:"downtime,omitzero"`
+	Counts   map[HarmKind]int64 `json:"counts,omitempty"`
+	// OpenSides are those whose downtime had not ended, so that it is a lower bound.
+	OpenSides []Side `json:"open_sides,omitempty"`
 	// AllClear says that the run is valid and has no Objections.
 	AllClear bool `json:"all_clear,omitempty"`
 }

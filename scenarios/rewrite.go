@@ -23,13 +23,16 @@ type Changes struct {
 	Set []string
 	// Faults follow those of the file, each as its keys in order.
 	Faults [][]Key
+	// KeepExpect keeps the expectations, which then judge the changed scenario.
+	KeepExpect bool
 }
 
 // Key is one key of an entry with its value in YAML.
 type Key struct{ Name, Value string }
 
 // Rewrite is the text of a scenario with changes, which loads to what the scenario and Set would be. Comments stay. What the author
-// says about the old one goes: its lesson, its cases and what it expects. problems are those of the old text, or of a path in Set.
+// says about the old one goes: its lesson, its cases and, without KeepExpect, what it expects.
+// problems are those of the old text, or of a path in Set.
 func Rewrite(file string, data []byte, c Changes) (text []byte, problems Problems) {
 	s, problems := LoadFor(file, data, c.Detach)
 	if len(problems) > 0 {
@@ -42,8 +45,11 @@ func Rewrite(file string, data []byte, c Changes) (text []byte, problems Problem
 	for i := 0; i+1 < len(root.Content); i += 2 {
 		root.Content[i].HeadComment = withoutSchema(root.Content[i].HeadComment)
 	}
-	for _, key := range []string{"lesson", "teaches", "seeAlso", "expect", "cases"} {
+	for _, key := range []string{"lesson", "teaches", "seeAlso", "cases"} {
 		drop(root, key)
+	}
+	if !c.KeepExpect {
+		drop(root, "expect")
 	}
 	if c.Name != "" {
 		put(root, []string{"name"}, valueOf(c.Name))

@@ -130,7 +130,7 @@ func Record(r *result.Result) {
 	}
 	if r.Picture != nil {
 		r.Picture.AllClear = AllClear(r)
-		r.Picture.Downtime = MeasureSides(r)
+		RecordFigures(r)
 	}
 }
 

@@ -5,9 +5,33 @@ import "github.com/mqsim/mqsim/result"
 // MeasureSides returns the downtime of a report's table as one figure for each side. Every output that has no room for both total
 // and partial downtime takes its figure from here.
 func MeasureSides(r *result.Result) result.Downtime {
-	measure := func(side result.Side) result.Number {
-		s, _ := MeasureService(r, side)
-		return max(s.Stopped.Length, s.Down.Length)
+	return result.Downtime{Writes: measureSide(r, result.WriteSide).Length, Reads: measureSide(r, result.ReadSide).Length}
+}
+
+func measureSide(r *result.Result, side result.Side) result.Extent {
+	s, _ := MeasureService(r, side)
+	if s.Stopped.Length > s.Down.Length {
+		return s.Stopped
 	}
-	return result.Downtime{Writes: measure(result.WriteSide), Reads: measure(result.ReadSide)}
+	return s.Down
+}
+
+// RecordFigures stores the figures of a report's table in the picture of a run, so that the web UI computes none of its own.
+func RecordFigures(r *result.Result) {
+	p := r.Picture
+	p.Downtime = MeasureSides(r)
+
+	p.OpenSides = nil
+	for _, side := range []result.Side{result.WriteSide, result.ReadSide} {
+		if downtime := measureSide(r, side); downtime.Open && downtime.Length > 0 {
+			p.OpenSides = append(p.OpenSides, side)
+		}
+	}
+
+	p.Counts = map[result.HarmKind]int64{}
+	for _, f := range figures {
+		if f.Harm != "" && f.Measure(r) > 0 {
+			p.Counts[f.Harm] = Count(r, f.Harm)
+		}
+	}
 }
