@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"errors"
 	"strconv"
 
 	"github.com/spf13/cobra"
@@ -109,7 +110,7 @@ func (a *app) staticPage(c *cobra.Command, args []string, dir string) error {
 }
 
 // playable reads the scenarios that were named. What is wrong with them is told before a page opens.
-func (a *app) playable(args []string) (own []scenarios.Entry, err error) {
+func (a *app) playable(args []string) (own []play.File, err error) {
 	if len(args) == 0 && a.caseName != "" {
 		return nil, usage(caseWithoutScenario)
 	}
@@ -122,25 +123,37 @@ func (a *app) playable(args []string) (own []scenarios.Entry, err error) {
 	}
 	wrong := 0
 	for _, t := range targets {
-		list, problems, err := a.openCases(t, allCases, nil)
-		if err != nil {
-			return nil, err
-		}
-		if len(problems) > 0 {
+		file := play.File{Path: t.file, Read: func() ([]play.Scenario, error) { return a.readPlayable(t) }}
+		file.Scenarios, err = file.Read()
+		if problems, ok := errors.AsType[scenarios.Problems](err); ok {
 			a.printProblems(problems)
 			wrong += len(problems)
-			continue
+		} else if err != nil {
+			return nil, err
 		}
-		for _, s := range list {
-			entry, err := a.entry(t, s)
-			if err != nil {
-				return nil, err
-			}
-			own = append(own, entry)
-		}
+		own = append(own, file)
 	}
 	if wrong > 0 {
 		return nil, usage("%s", problemCount(wrong))
 	}
 	return own, nil
+}
+
+// readPlayable returns the cases of a scenario, or else the scenario itself.
+func (a *app) readPlayable(t target) (list []play.Scenario, err error) {
+	cases, problems, err := a.openCases(t, allCases, nil)
+	if err != nil {
+		return nil, err
+	}
+	if len(problems) > 0 {
+		return nil, problems
+	}
+	for _, s := range cases {
+		entry, err := a.entry(t, s)
+		if err != nil {
+			return nil, err
+		}
+		list = append(list, play.Scenario{Entry: entry, Case: s.Case})
+	}
+	return list, nil
 }

@@ -1,7 +1,7 @@
 package play
 
 import (
-	"bytes"
+	"cmp"
 	"slices"
 	"strings"
 	"sync"
@@ -27,6 +27,8 @@ type Catalogue struct {
 	Actions   []Action            `json:"actions"`
 	Settings  map[string][]Knob   `json:"settings"`
 	Versions  map[string][]string `json:"versions"`
+	// Revision changes when a file of the user does.
+	Revision int `json:"revision,omitempty"`
 }
 
 // Playable is a scenario.
@@ -35,9 +37,13 @@ type Playable struct {
 	Title    result.Text `json:"title"`
 	Topic    result.Text `json:"topic,omitzero"`
 	Question result.Text `json:"question,omitzero"`
-	// Own says that the scenario is a file of the user, which the receiver of a link does not have.
-	Own     bool     `json:"own,omitempty"`
-	Systems []Column `json:"systems"`
+	// File is the path of the user's file that has the scenario. The receiver of a link does not have it.
+	File string `json:"file,omitempty"`
+	// Problem says what is wrong with that file now, with positions. The scenario is then its last valid version.
+	Problem result.Text `json:"problem,omitzero"`
+	// Revision changes when that file does.
+	Revision int      `json:"revision,omitempty"`
+	Systems  []Column `json:"systems"`
 	// Featured names the systems that show the lesson best; absent if the page chooses.
 	Featured []string `json:"featured,omitempty"`
 	// Prediction is that of a card which this library scenario answers; absent if there is none.
@@ -48,6 +54,8 @@ type Playable struct {
 type Column struct {
 	Name  string `json:"name"`
 	Model string `json:"model"`
+	// Chinese stands for what Name says beside the broker. Only built-in scenarios have it.
+	Chinese string `json:"chinese,omitempty"`
 }
 
 // Action is something that can be done to a machine, a process, a disk, a link or a client.
@@ -97,29 +105,27 @@ const incidentsTopic i18n.Msg = "Publicly reported failures of real brokers"
 
 // Catalogue lists lessons, scenarios, actions and settings.
 func (e *Engine) Catalogue() *Catalogue {
-	c := &Catalogue{Version: result.Version, Free: []Playable{}, Scenarios: []Playable{}, Actions: menuActions(), Settings: map[string][]Knob{}, Versions: map[string][]string{}}
+	c := &Catalogue{Version: result.Version, Actions: menuActions(), Settings: map[string][]Knob{}, Versions: map[string][]string{}}
 	c.Lessons = course.Lessons()
 	for _, s := range e.free {
-		c.Free = append(c.Free, playable(s, c))
-	}
-	for _, s := range e.own {
-		p := playable(s, nil)
-		known, _, ok := scenarios.Find(s.Name)
-		p.Own = !ok || !bytes.Equal(known.Data, s.Data)
-		if !p.Own {
-			p.addPrediction()
-		}
-		c.Scenarios = append(c.Scenarios, p)
-	}
-	for _, p := range libraryPlayables() {
-		if !slices.ContainsFunc(e.own, func(o scenarios.Entry) bool { return o.Name == p.Name }) {
-			p.Systems, p.Featured = slices.Clone(p.Systems), slices.Clone(p.Featured)
-			c.Scenarios = append(c.Scenarios, p)
+		sc, _ := s.Load() // a test loads each
+		c.Free = append(c.Free, describe(sc))
+		for _, sys := range sc.Systems {
+			if c.Settings[sys.Model] == nil {
+				c.Settings[sys.Model], c.Versions[sys.Model] = knobs(sys.Table), versions(sys.Table)
+			}
 		}
 	}
-	c.Subjects = subjects(c.Scenarios[:len(e.own)], c.Scenarios[len(e.own):])
-	if len(e.own) > 0 {
-		c.Start = e.own[0].Name
+
+	files, revision := e.own.current()
+	own := describeFiles(files)
+	library := slices.DeleteFunc(slices.Clone(libraryPlayables()), func(p Playable) bool {
+		return slices.ContainsFunc(own, func(named Playable) bool { return named.Name == p.Name })
+	})
+	c.Scenarios, c.Subjects = slices.Concat(own, library), subjects(own, library)
+	c.Revision = revision
+	if len(own) > 0 {
+		c.Start = own[0].Name
 	}
 	return c
 }
@@ -127,9 +133,7 @@ func (e *Engine) Catalogue() *Catalogue {
 // libraryPlayables loads the library once, rather than for each page that is opened.
 var libraryPlayables = sync.OnceValue(func() (out []Playable) {
 	for _, s := range scenarios.LibraryCases() {
-		p := playable(s, nil)
-		p.addPrediction()
-		out = append(out, p)
+		out = append(out, describeBuiltIn(s))
 	}
 	return out
 })
@@ -156,19 +160,30 @@ func (p *Playable) addPrediction() {
 	}
 }
 
-// playable reads what the catalogue says of a scenario, and with c the settings of its models.
-func playable(s scenarios.Entry, c *Catalogue) Playable {
-	p := Playable{Name: s.Name, Title: result.Text{En: s.Name}, Systems: []Column{}}
+// describe returns the name, the title and the systems of a scenario.
+func describe(sc *scenarios.Scenario) Playable {
+	p := Playable{Name: sc.Name, Title: cmp.Or(sc.TitleText, i18n.Raw(sc.Name)), Systems: []Column{}}
+	for _, sys := range sc.Systems {
+		p.Systems = append(p.Systems, Column{Name: sys.Name, Model: sys.Model})
+	}
+	return p
+}
+
+// outline is describe for a user's text. One with problems has no systems; Play says what is wrong.
+func outline(s scenarios.Entry) Playable {
 	sc, problems := s.Load()
 	if len(problems) > 0 {
-		return p // Play says what is wrong
+		return describe(&scenarios.Scenario{Name: s.Name})
 	}
-	p.Title = sc.TitleText
-	for _, sys := range sc.Systems {
-		p.Systems = append(p.Systems, Column{sys.Name, sys.Model})
-		if c != nil && c.Settings[sys.Model] == nil {
-			c.Settings[sys.Model], c.Versions[sys.Model] = knobs(sys.Table), versions(sys.Table)
-		}
+	return describe(sc)
+}
+
+// describeBuiltIn adds what the course knows about a scenario of the library.
+func describeBuiltIn(s scenarios.Entry) Playable {
+	sc, _ := s.Load() // a test loads each
+	p := describe(sc)
+	for i, c := range p.Systems {
+		p.Systems[i].Chinese = chineseNames()[c.variant()]
 	}
 	for name := range strings.FieldsSeq(featured[s.Name]) {
 		if slices.Contains(sc.Names(), name) {
@@ -183,6 +198,7 @@ func playable(s scenarios.Entry, c *Catalogue) Playable {
 	if len(sc.Teaches) > 0 {
 		p.Question = study.Lookup(sc.Teaches[0]).Text
 	}
+	p.addPrediction()
 	return p
 }
 

@@ -49,7 +49,7 @@ func (b *tab) startPage() {
 	b.store("studied", "acks-ladder")
 	b.click(`#pages [value="#scenarios"]`)
 	require.Equal(t, "Scenarios", b.texts(`#pages [aria-current="true"]`))
-	require.True(t, strings.HasPrefix(b.texts("#home h2"), "The brokers compared"))
+	require.True(t, strings.HasPrefix(b.texts("#home h2"), "Basics"))
 	require.True(t, b.has(`.studied[data-name="acks-ladder"]`))
 
 	b.Do(`mqsimPlay.go('#questions/all')`)

@@ -14,12 +14,14 @@ import (
 	"github.com/mqsim/mqsim/scenarios"
 )
 
-// rewrite returns the text of a scenario with the edits of a request.
-func rewrite(r *Request, s scenarios.Entry) ([]byte, error) {
+// rewrite returns the text of a scenario with the edits of a request. The user's own expectations judge the changed scenario too,
+// whereas those of a built-in one describe it as it was.
+func rewrite(r *Request, s scenarios.Entry, isOwn bool) ([]byte, error) {
 	shared, own, err := changes(r, s)
 	if err != nil {
 		return nil, err
 	}
+	shared.KeepExpect, own.KeepExpect = isOwn, isOwn
 	if len(own.Detach) > 0 { // a fault may name a host that only a system's own setting adds
 		shared.Faults, own.Faults = nil, shared.Faults
 	}

@@ -1,6 +1,8 @@
 package play
 
 import (
+	"strings"
+
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/study/syllabus"
 	"github.com/mqsim/mqsim/result"
@@ -45,15 +47,22 @@ var featured = map[string]string{
 	"sync-master-dead-slave":    "rocketmq-sync rocketmq-async rocketmq-5.3-two-copies",
 }
 
-// subjects arranges scenarios by subject. The user's own come first.
+// subjects arranges scenarios by subject. The user's own come first. The cases of the comparison come last, because the web UI has
+// their table, and each alone is only a fragment.
 func subjects(own, library []Playable) (out []Subject) {
 	if len(own) > 0 {
 		out = append(out, Subject{Title: i18n.T("Your scenarios"), Scenarios: playableNames(own)})
 	}
+	var last []Subject
 	for _, s := range syllabus.Arrange(playableNames(library)) {
-		out = append(out, Subject{Title: s.Title.Text(), Scenarios: s.Scenarios})
+		subject := Subject{Title: s.Title.Text(), Scenarios: s.Scenarios}
+		if strings.HasPrefix(s.Scenarios[0], "comparison.") {
+			last = append(last, subject)
+		} else {
+			out = append(out, subject)
+		}
 	}
-	return out
+	return append(out, last...)
 }
 
 func playableNames(list []Playable) (names []string) {

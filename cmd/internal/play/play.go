@@ -47,6 +47,8 @@ type Request struct {
 	Preview bool `json:"preview,omitempty"`
 	// Advice asks for results with verified mitigations, and without playback data.
 	Advice bool `json:"advice,omitempty"`
+	// Check asks only whether the request can run.
+	Check bool `json:"check,omitempty"`
 	// Follow asks for nothing but a sequence of the system Only.
 	Follow *result.Selection `json:"follow,omitempty"`
 }
@@ -70,6 +72,8 @@ type Setting struct {
 type Answer struct {
 	YAML     string    `json:"yaml"`
 	Problems []Problem `json:"problems"`
+	// Scenario describes the YAML of a request, with all its systems. It is absent for a scenario of the catalogue.
+	Scenario *Playable `json:"scenario,omitempty"`
 	// Results is a result file (mqsim.result/v1) with pictures; absent if there are problems.
 	Results json.RawMessage `json:"results,omitempty"`
 	Preview bool            `json:"preview"`
@@ -88,7 +92,7 @@ type Answer struct {
 	Sequence *result.Sequence `json:"sequence,omitempty"`
 }
 
-// Problem is a reason not to run, in the YAML of the answer. Line and Column are 0 if it is in the request itself.
+// Problem is a reason not to run. Line and Column are 0 unless it is in the YAML of a request without edits, which its sender has seen.
 type Problem struct {
 	Line   int       `json:"line"`
 	Column int       `json:"column"`
@@ -97,7 +101,8 @@ type Problem struct {
 
 // Engine knows the scenarios that can be played.
 type Engine struct {
-	small, free, own []scenarios.Entry
+	small, free []scenarios.Entry
+	own         *ownFiles
 	// Jobs is how many systems run at the same time; 0: one for each core.
 	Jobs int
 	// OtherSeeds is runner.Options.OtherSeeds for Seeds.
@@ -105,28 +110,29 @@ type Engine struct {
 }
 
 // New makes an engine that plays the library, the clusters of free play, and own scenarios.
-func New(own ...scenarios.Entry) *Engine {
-	return &Engine{small: readClusters("small"), free: readClusters("free"), own: own}
+func New(own ...File) *Engine {
+	return &Engine{small: readClusters("small"), free: readClusters("free"), own: &ownFiles{files: own}}
 }
 
-// find is the scenario that a request means.
-func (e *Engine) find(r *Request) (scenarios.Entry, error) {
+// find returns the scenario that a request means, and whether the user has written it.
+func (e *Engine) find(r *Request) (s scenarios.Entry, isOwn bool, err error) {
 	if r.YAML != "" {
-		return scenarios.Entry{Name: "yours", File: "yours.yaml", Data: []byte(r.YAML)}, nil
+		return scenarios.Entry{Name: "yours", File: "yours.yaml", Data: []byte(r.YAML)}, true, nil
 	}
-	for _, list := range [][]scenarios.Entry{e.own, e.small, e.free} {
-		for _, s := range list {
-			if s.Name == r.Scenario && r.Lesson == "" { // a file of the user does not replace a lesson's scenario
-				return s, nil
-			}
+	if s, ok := e.own.find(r.Scenario); ok {
+		return s, true, nil
+	}
+	for _, s := range slices.Concat(e.small, e.free) {
+		if s.Name == r.Scenario {
+			return s, false, nil
 		}
 	}
 	if s, hint, ok := scenarios.Find(r.Scenario); ok {
-		return restoreEdition(s, r.Edition), nil
+		return restoreEdition(s, r.Edition), false, nil
 	} else if hint != "" {
-		return s, i18n.Errorf("there is no scenario %q; did you mean %s?", r.Scenario, hint)
+		return s, false, i18n.Errorf("there is no scenario %q; did you mean %s?", r.Scenario, hint)
 	}
-	return scenarios.Entry{}, i18n.Errorf("there is no scenario %q", r.Scenario)
+	return s, false, i18n.Errorf("there is no scenario %q", r.Scenario)
 }
 
 // Limits of a request. They are far above what a person clicks together, and keep a page answering.
@@ -146,8 +152,8 @@ func (e *Engine) Play(ctx context.Context, r *Request) (*Answer, error) {
 	if err == nil {
 		err = affordable(sc, r.Systems)
 	}
-	if err != nil {
-		a.refuse(err)
+	if err != nil || r.Check {
+		a.Problems = r.listProblems(err)
 		return a, nil
 	}
 	a.Sizes = e.sizes(r, sc)
@@ -178,7 +184,7 @@ func (e *Engine) Play(ctx context.Context, r *Request) (*Answer, error) {
 		return nil, ctx.Err()
 	}
 	if errors.Is(err, context.DeadlineExceeded) {
-		a.refuse(i18n.Errorf("this run takes longer than %v; save the scenario and use mqsim run", maxWait))
+		a.Problems = r.listProblems(errTooLong())
 		return a, nil
 	}
 	if err != nil {
@@ -200,11 +206,13 @@ func (a *Answer) follow(ctx context.Context, sc *scenarios.Scenario, r *Request)
 		a.Sequence, err = runner.Follow(ctx, sc, sys, sc.Seed, *r.Follow)
 	}
 	if errors.Is(err, context.DeadlineExceeded) {
-		err = i18n.Errorf("this run takes longer than %v; save the scenario and use mqsim run", maxWait)
+		err = errTooLong()
 	}
-	if err != nil {
-		a.refuse(err)
-	}
+	a.Problems = r.listProblems(err)
+}
+
+func errTooLong() error {
+	return i18n.Errorf("this run takes longer than %v; save the scenario and use mqsim run", maxWait)
 }
 
 // deadline is a context with an end that is seen without a timer: in a browser none fires while a run goes on.
@@ -223,19 +231,25 @@ func (d deadline) Err() error {
 	return nil
 }
 
-func (a *Answer) refuse(err error) {
-	var found scenarios.Problems
-	if !errors.As(err, &found) {
-		a.Problems = append(a.Problems, Problem{Text: i18n.ErrorText(err)})
-		return
+// listProblems returns the problems that an error stands for; none if it is nil.
+func (r *Request) listProblems(err error) []Problem {
+	found, isOfScenario := errors.AsType[scenarios.Problems](err)
+	if err != nil && !isOfScenario {
+		return []Problem{{Text: i18n.ErrorText(err)}}
 	}
+
+	list := []Problem{}
 	for _, p := range found {
-		out := Problem{Line: p.Line, Column: p.Col, Text: p.Description()}
-		if p.File == "--set" {
-			out.Line, out.Column = 0, 0
+		if r.YAML == "" || len(r.Edits) > 0 { // the user has not seen this text, and knows only the names of settings
+			p.Line, p.Col = 0, 0
+			p.Path = strings.TrimPrefix(p.Path, "systems.")
+			if strings.HasPrefix(p.Path, "faults") {
+				p.Path = ""
+			}
 		}
-		a.Problems = append(a.Problems, out)
+		list = append(list, Problem{Line: p.Line, Column: p.Col, Text: p.Description()})
 	}
+	return list
 }
 
 // compose turns a request into YAML and loads that.
@@ -248,14 +262,18 @@ func (e *Engine) compose(r *Request, a *Answer) (*scenarios.Scenario, error) {
 	case r.Only != "" && !slices.Contains(r.Systems, r.Only):
 		return nil, i18n.Errorf("there is no system %q (available: %s)", r.Only, strings.Join(r.Systems, ", "))
 	}
-	s, err := e.find(r)
+	s, isOwn, err := e.find(r)
 	if err != nil {
 		return nil, err
 	}
 	a.YAML, a.Redacted = string(scenarios.WithoutCredentials(s.Data)), r.redact()
+	if r.YAML != "" {
+		a.Scenario = new(outline(s))
+	}
+
 	text := s.Data
 	if len(r.Edits) > 0 || r.Advice {
-		if text, err = rewrite(r, s); err != nil {
+		if text, err = rewrite(r, s, isOwn); err != nil {
 			return nil, err
 		}
 		a.YAML = string(scenarios.WithoutCredentials(text))

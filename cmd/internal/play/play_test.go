@@ -131,7 +131,7 @@ func TestRefusals(t *testing.T) {
 		`{"scenario": "free-kafka", "systems": ["kafka"], "only": "x"}`:                                          {Text: `there is no system "x" (available: kafka)`},
 		`{"scenario": "free-kafka", "edits": [{}]}`:                                                              {Text: "change 1 is neither a fault nor a setting"},
 		`{"scenario": "free-kafka", "edits": [{"fault": {"action": "kill", "at": 1}}]}`:                          {Text: "fault 1: an action and a target are required"},
-		`{"scenario": "free-kafka", "edits": [{"set": {"key": "kafka.brokrs", "value": 5}}]}`:                    {Line: 12, Column: 5, Text: "systems.kafka.brokrs: unknown key (did you mean brokers?)"},
+		`{"scenario": "free-kafka", "edits": [{"set": {"key": "kafka.brokrs", "value": 5}}]}`:                    {Text: "kafka.brokrs: unknown key (did you mean brokers?)"},
 		`{"yaml": "name: x\nduration: 60s\nworkload: {producerRate: 50}\nsystems: {kafka: {version: \"1.9\"}}"}`: {Line: 4, Column: 28, Text: ""},
 	} {
 		a, f := ask(t, request)
@@ -228,7 +228,8 @@ func TestACaseOfTheLibraryCanBePlayedAndChanged(t *testing.T) {
 	require.Contains(t, a.YAML, "name: my-comparison.replica")
 	require.Contains(t, string(a.Results), `"kill"`)
 
-	subject := New().Catalogue().Subjects[0]
+	subjects := New().Catalogue().Subjects
+	subject := subjects[len(subjects)-1]
 	require.Contains(t, subject.Scenarios, "comparison.crash")
 	require.NotContains(t, subject.Scenarios, "comparison")
 }

@@ -58,6 +58,9 @@ func (s *Server) route(w http.ResponseWriter, r *http.Request) {
 	switch r.URL.Path {
 	case "/catalogue":
 		localserver.Reply(w, r, s.engine.Catalogue())
+	case "/revision":
+		_, revision := s.engine.own.current()
+		localserver.Reply(w, r, revision)
 	case "/cards":
 		localserver.Reply(w, r, practice.Cards(r.URL.Query().Get("broker")))
 	case "/explain":
