@@ -1,7 +1,7 @@
 // asking.js: requests to the engine, and what their answers change on the page.
 import {say, local} from './words.js';
 import {page, tell, markSection} from './page.js';
-import {systemsFor} from './clusters.js';
+import {scenarioOf, systemsFor} from './clusters.js';
 import {Run} from './run.js';
 import {Refusal, linkOf} from './edits.js';
 import {load, arrive} from './router.js';
@@ -10,24 +10,26 @@ import {isMatrixCell} from './comparison.js';
 import {labelOf, lessonAddress} from './lesson.js';
 import {differences} from './difference.js';
 import {attachSeeds} from './seeds.js';
-import {opening, arrange, changes} from './view.js';
+import {opening, arrange, changes, measure} from './view.js';
 import {smallClusterOf} from './free-clusters.js';
 import {openFree, leaveFree} from './free.js';
 import {seek, play, resumeAt} from './clock.js';
 
 // showRun runs a request and shows the answer. A fault leaves the past as it was, so the clock stays (keep); a setting replays from the
-// start, and why says so. go: play on. Where the engine was slow, a preview with less load comes first.
-export async function showRun(request, signal, {keep = false, why = '', go = false, fresh = false} = {}) {
+// start, and why says so. go: play on. rewritten: its file has changed. Where the engine was slow, a preview with less load comes first.
+export async function showRun(request, signal, {keep = false, why = '', go = false, fresh = false, rewritten = false} = {}) {
   if (smallClusterOf(request)) return openFree(request, signal, keep);
   if (request !== page.steps.now) page.steps.add(request);
   const began = performance.now();
+  const scenario = scenarioOf(request);
   const wanted = {...request, systems: systemsFor(request)};
   const same = !fresh && page.asked && ['lesson', 'scenario', 'yaml'].every(key => page.asked[key] === request[key]);
-  const edited = same && JSON.stringify(request.edits) !== JSON.stringify(page.asked.edits);
+  const edited = same && (rewritten || JSON.stringify(request.edits) !== JSON.stringify(page.asked.edits));
   const before = edited && !page.answer.preview ? page.runs : [];
   let begun = false;
   const show = async answer => {
-    const path = lessonAddress(request) || (await linkOf(answer.redacted ?? request));
+    // The address names the clusters, so that it shows them at any width. A file may have others by the next reload.
+    const path = lessonAddress(request) || (await linkOf(answer.redacted ?? (scenario.file ? request : wanted)));
     signal.throwIfAborted();
     const place = arrive(path);
     if (!begun) {
@@ -40,10 +42,11 @@ export async function showRun(request, signal, {keep = false, why = '', go = fal
     page.answer = answer;
     page.advice = page.seeds = null;
     page.asked = request;
-    page.runs = answer.results.results.filter(r => r.picture).map(r => new Run(r, false, labelOf(r.system)));
+    const chineseOf = system => scenario.systems.find(s => s.name === system)?.chinese;
+    page.runs = answer.results.results.filter(r => r.picture).map(r => new Run(r, false, labelOf(r.system), chineseOf(r.system)));
     attachSeeds(answer.seeds);
     if (!answer.preview && !answer.lesson && before.length) page.notes = [...page.notes, ...differences(before, page.runs)];
-    tell(answer.preview ? say('Preview at reduced load; the full run is in progress') : '');
+    if (answer.preview && !request.preview) tell(say('Simulating …'));
     const at = page.t;
     const stays = begun || keep || (same && !why);
     if (!stays) page.t = 0;
@@ -55,7 +58,8 @@ export async function showRun(request, signal, {keep = false, why = '', go = fal
   };
   try {
     // The stops and figures of a lesson are those of its full run, and so are the figures of a cell.
-    if (!request.lesson && !isMatrixCell(request) && request.preview === undefined && (page.slow ?? page.engine.slow)) {
+    const hasPreview = !request.lesson && !isMatrixCell(request) && request.preview === undefined && request !== page.asked;
+    if (hasPreview && (page.slow ?? page.engine.slow)) {
       const preview = await page.engine.play({...wanted, preview: true}, signal);
       if (works(preview)) await show(preview);
       if (works(preview) && !preview.preview) return; // it had the whole answer
@@ -63,28 +67,41 @@ export async function showRun(request, signal, {keep = false, why = '', go = fal
     const answer = await page.engine.play(wanted, signal);
     signal.throwIfAborted();
     page.slow = performance.now() - began > 900;
-    if (works(answer)) await show(answer);
-    else refuse(answer);
+    if (works(answer)) return await show(answer);
+    refuse(answer);
   } catch (e) {
-    if (!signal.aborted && !begun) page.steps.drop();
+    if (!signal.aborted && request !== page.asked) page.steps.drop();
     throw e;
   }
+
+  const isShown = request === page.asked;
+  if (!isShown) page.steps.drop();
+  changes();
+  measure();
+  if (!isShown) await completePreview(signal);
+}
+
+/**
+ * Gets the full run of a preview that is still shown because a refused request has ended the wait for it.
+ * @param {AbortSignal} signal
+ */
+export async function completePreview(signal) {
+  const waits = page.answer?.preview && !page.asked.preview && !document.body.matches('.at-home, .at-free');
+  if (waits) await showRun(page.asked, signal, {keep: true, why: page.notes.join(' ')});
 }
 
 function works(answer) {
   return !!answer?.results?.results.some(r => r.picture);
 }
 
-// refuse says what was wrong with a request, and leaves the page as it was before.
+// refuse says what was wrong with a request. Its text is not on the screen, so positions would not help.
 function refuse(answer) {
-  page.notes = ((answer && answer.problems) || []).slice(0, 3).map(p => (p.line ? `${p.line}:${p.column}: ` : '') + local(p.text));
+  page.notes = (answer?.problems ?? []).slice(0, 3).map(p => local(p.text));
   const invalid = answer?.results?.results.find(r => r.invalid); // a cluster that never became ready has no picture
   if (invalid) page.notes = [local({en: invalid.invalid[0], zh: invalid.invalid_zh?.[0]})];
   if (!page.notes.length) page.notes = [say('The engine rejected this request.')];
   if (document.body.matches('.at-home, .at-free')) throw new Refusal(page.notes[0]);
-  page.steps.drop();
   tell('');
-  changes();
 }
 
 /** @type {(request: any, options?: Parameters<typeof showRun>[2]) => Promise<void>} Shows a new request, or one that undo or redo has recalled. */

@@ -1,7 +1,7 @@
 // deeds.js: what somebody clicked, as changes of the request.
 import {say, local} from './words.js';
 
-const exactly = t => Math.round(t * 1000) / 1000;
+export const exactly = t => Math.round(t * 1000) / 1000;
 
 // faultEdit is a fault at t on a host, or on its link to a peer. choice: {for, everywhere, oneWay: the host whose packets are lost}.
 export function faultEdit(run, host, peer, action, choice, t) {
@@ -12,9 +12,7 @@ export function faultEdit(run, host, peer, action, choice, t) {
     f.one_way = true;
     if (choice.oneWay !== host) [f.target, f.peer] = [peer, host];
   }
-  if (!choice.everywhere || !run.servers.includes(host)) return {system: run.name, fault: f};
-  f.target = run.streams.some(s => run.leads(host, s, t)) ? 'primary' : 'replica';
-  return {fault: f};
+  return choice.everywhere ? {fault: {...f, target: run.selectorOf(host, t)}} : {system: run.name, fault: f};
 }
 
 // broughtBack are the edits with an end, at t, of what somebody broke on a host; null if nothing of that kind lasts.

@@ -1,46 +1,62 @@
-// difference.js: what a change of a scenario did to its results.
-import {say, msg, count, lasting} from './words.js';
+// difference.js: what a change of a scenario did to its results. The engine has measured each figure, as it does for a report.
+import {say, msg, count, fixed, lasting} from './words.js';
 
 /** @import {Run} from './run.js' */
 
-/** @type {(kind: string) => (run: Run) => number} */
-const harmTotal = kind => run => run.harms.totals[kind] || 0;
+const MOST_DIFFERENCES = 4;
 
-/** @type {(name: string) => (run: Run) => number} */
-const metricOf = name => run => run.result.metrics[name] || 0;
+/** @type {(kind: string) => (run: Run) => string} */
+const harmFigure = kind => run => count(run.harms.counts[kind] ?? 0);
 
-/** @type {(seconds: number) => string} */
-const latency = s => (s < 0.01 ? (s * 1000).toFixed(2) + ' ms' : lasting(s));
+/** @param {Run} run */
+function deliveryRate({result}) {
+  const rate = result.metrics.delivered_rate ?? 0;
+  return rate < 10 ? String(Number(rate.toPrecision(2))) : count(rate);
+}
 
-/** @type {[name: string, value: (run: Run) => number, format: (n: number) => string][]} The most important first. */
+/** @param {Run} run */
+function medianLatency({result}) {
+  const ms = 1000 * (result.metrics.p50 ?? 0);
+  return ms < 10 ? fixed(ms, ms < 1 ? 2 : 1) + ' ms' : lasting(ms / 1000);
+}
+
+/** @type {[name: string, figure: (run: Run) => string][]} The most important first. */
 const FIGURES = [
-  [msg('lost messages'), harmTotal('lost'), count],
-  [msg('skipped messages'), harmTotal('skipped'), count],
-  [msg('corrupted messages'), harmTotal('corrupted'), count],
-  [msg('write downtime'), run => run.downtime.writes, lasting],
-  [msg('read downtime'), run => run.downtime.reads, lasting],
-  [msg('failed sends'), harmTotal('failed'), count],
-  [msg('duplicates'), harmTotal('duplicate'), count],
-  [msg('messages out of order'), harmTotal('reordered'), count],
-  [msg('weak acks'), harmTotal('weak'), count],
-  [msg('deliveries per second'), metricOf('delivered_rate'), count],
-  [msg('median latency'), metricOf('p50'), latency],
+  [msg('lost messages'), harmFigure('lost')],
+  [msg('expired or deleted messages'), harmFigure('expired')],
+  [msg('skipped messages'), harmFigure('skipped')],
+  [msg('corrupted messages'), harmFigure('corrupted')],
+  [msg('messages delivered although rejected'), harmFigure('phantom')],
+  [msg('write downtime'), run => run.wordDowntime('write')],
+  [msg('read downtime'), run => run.wordDowntime('read')],
+  [msg('messages lost after delivery'), harmFigure('discarded')],
+  [msg('failed sends'), harmFigure('failed')],
+  [msg('unread messages'), harmFigure('waiting')],
+  [msg('duplicates'), harmFigure('duplicate')],
+  [msg('messages out of order'), harmFigure('reordered')],
+  [msg('weak acks'), harmFigure('weak')],
+  [msg('deliveries per second'), deliveryRate],
+  [msg('median latency'), medianLatency],
 ];
 
 /**
- * Returns the four most important figures that changed. If none did, it says whether the runs are identical.
+ * Returns the most important figures that changed. If none did, it says whether the runs are identical.
+ * Like a report, it has no figures for an invalid run.
  * @param {Run[]} before
  * @param {Run[]} after
  * @returns {string[]}
  */
 export function differences(before, after) {
-  const pairs = after.map(run => [before.find(r => r.name === run.name), run]).filter(([old]) => old);
-  const changed = FIGURES.flatMap(([name, value, format]) =>
+  const invalid = after.map(run => run.invalidity).filter(Boolean);
+  const pairs = after.map(run => [before.find(r => r.name === run.name), run]).filter(pair => pair.every(run => run && !run.invalidity));
+  const changed = FIGURES.flatMap(([name, figure]) =>
     pairs
-      .filter(([old, run]) => format(value(old)) !== format(value(run)))
-      .map(([old, run]) => say('%s: %s', run.title, `${say(name)} ${format(value(old))} → ${format(value(run))}`)),
+      .filter(([old, run]) => figure(old) !== figure(run))
+      .map(([old, run]) => say('%s: %s', run.title, `${say(name)} ${figure(old)} → ${figure(run)}`)),
   );
-  if (changed.length || !pairs.length) return changed.slice(0, 4);
+
+  const told = [...invalid, ...changed].slice(0, MOST_DIFFERENCES);
+  if (told.length || pairs.length < after.length) return told;
   return pairs.every(([old, run]) => old.result.trace_hash === run.result.trace_hash)
     ? [say('Nothing changed: the run is identical.')]
     : [say('The run differs, but losses, failures, duplicates, order, downtime and median latency are the same.')];

@@ -1,13 +1,15 @@
 // doing.js: what one can do to a machine, a client, a link, a cluster or a message.
-import {say} from './words.js';
-import {page} from './page.js';
+import {say, lasting} from './words.js';
+import {page, shown} from './page.js';
 import {menu} from './menu.js';
 import {withEdit, settingOf} from './edits.js';
-import {faultEdit, broughtBack} from './deeds.js';
+import {faultEdit, broughtBack, exactly} from './deeds.js';
 import {openSettings} from './panels.js';
 import {openCloseUp} from './closeup.js';
-import {stop} from './clock.js';
+import {stop, seek} from './clock.js';
 import {change} from './asking.js';
+import {submitEdit} from './editing.js';
+import {opening} from './view.js';
 
 function actionsOn(...kinds) {
   return page.catalogue.actions.filter(a => [a.on].flat().some(k => kinds.includes(k)));
@@ -23,29 +25,58 @@ function backFor(run, host) {
   return edits && (() => change({...page.steps.now, edits}, {keep: true, go: true}));
 }
 
+/**
+ * Opens the menu of faults or, once the load has ended, says that it is too late for one.
+ * @param {import('./run.js').Run} run
+ * @param {HTMLElement | {x: number, y: number}} anchor
+ * @param {string} target
+ * @param {any[]} actions
+ * @param {any} options as for menu.breakIt
+ * @param {(action: any, choice: any) => void} inject
+ */
+function offerFaults(run, anchor, target, actions, options, inject) {
+  if (exactly(page.t) < run.loadEnd) {
+    menu.breakIt(anchor, say('Fault on %s at %s', target, page.t.toFixed(1) + ' s'), actions, options, inject);
+    return;
+  }
+  const rewind = () => {
+    menu.close();
+    seek(opening());
+  };
+  menu.open(anchor, say('The load has ended after %s. A fault must begin before that.', lasting(run.loadEnd)), () => {
+    menu.item('back', say('Go back to the beginning'), '', rewind, {action: 'rewind'});
+  });
+}
+
+/**
+ * Returns the kinds of faults that can hit a host now. A process that is down can be neither killed nor paused.
+ * @param {import('./run.js').Run} run
+ * @param {string} host
+ */
+function faultKindsOf(run, host) {
+  const client = run.clients.find(c => c.host === host);
+  if (client) return run.clientAt(client, page.t).every(span => span.state === 'down') ? [] : ['client'];
+  const kinds = run.servers.includes(host) ? ['machine', 'disk'] : ['machine'];
+  return run.roleAt(host, page.t).role === 'down' ? kinds : [...kinds, 'process'];
+}
+
 export function openMachine(run, host, anchor) {
   stop();
-  const client = run.clients.some(c => c.host === host);
-  const server = run.servers.includes(host);
-  const links = [];
-  const kinds = client ? ['client'] : server ? ['machine', 'process', 'disk'] : ['machine', 'process'];
-  const peers = client ? run.servers : run.servers.filter(h => h !== host);
-  if (server || client) for (const p of peers.slice(0, 5)) links.push([p, () => openLink(run, [host, p], anchor)]);
-  menu.breakIt(
-    anchor,
-    say('Fault on %s at %s', host, page.t.toFixed(1) + ' s'),
-    actionsOn(...kinds),
-    {everywhere: server && page.rooms.length > 1, back: backFor(run, host), links},
-    (a, choice) => breakIt(run, host, null, a, choice),
-  );
+  const peers = run.coordinators.includes(host) ? [] : run.servers.filter(h => h !== host);
+  const links = peers.slice(0, 5).map(p => [p, () => openLink(run, [host, p], anchor)]);
+  const selector = run.selectorOf(host, page.t);
+  const everywhere = !!selector && page.rooms.length > 1 && shown().every(r => r.canSelect(selector, page.t));
+  const actions = actionsOn(...faultKindsOf(run, host));
+  offerFaults(run, anchor, host, actions, {everywhere, back: backFor(run, host), links}, (a, choice) => breakIt(run, host, null, a, choice));
 }
 
 export function openLink(run, [a, b], anchor) {
   stop();
   const at = anchor.clientX === undefined ? anchor : {x: anchor.clientX, y: anchor.clientY};
-  menu.breakIt(
+  offerFaults(
+    run,
     at,
-    say('Fault on %s at %s', `${a} – ${b}`, page.t.toFixed(1) + ' s'),
+    `${a} – ${b}`,
     actionsOn('link'),
     {
       ways: [
@@ -60,9 +91,10 @@ export function openLink(run, [a, b], anchor) {
 
 export function openSystem(run) {
   stop();
-  openSettings(run, page.catalogue, (key, value) =>
-    change(withEdit(page.steps.now, settingOf(run.name, {key, value})), {why: say('A setting changed, so the run restarted from the beginning.'), go: true}),
-  );
+  openSettings(run, page.catalogue, (key, value, refused) => {
+    const request = withEdit(page.steps.now, settingOf(run.name, {key, value}));
+    submitEdit(async () => request, refused, {why: say('A setting changed, so the run restarted from the beginning.'), go: true});
+  });
 }
 
 /**

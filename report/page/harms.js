@@ -27,32 +27,40 @@ export class Harms {
   constructor(result) {
     /** @type {Curve[]} */
     this.curves = (result.picture.harms || []).map(c => ({...c, kind: countedAs(c.kind)}));
-    /** @type {Record<string, number>} */
-    this.totals = {};
+    /** @type {Record<string, number>} the figures of the report, by kind */
+    this.counts = result.picture.counts ?? {};
+    const {lost = 0, expired = 0} = this.counts;
+    /** @type {Record<string, number>} where the curves end. Those of lost messages include the expired ones. */
+    this.totals = {...this.counts, lost: lost + expired};
     const harmed = (result.harms || []).filter(h => h.examples && h.kind !== 'waiting').map(h => h.first);
     const outages = (result.incidents || []).filter(i => i.kind === 'down' && i.example).map(i => i.from);
     /** When the first message was harmed that a close-up can follow; if none was, when the first outage began. */
     this.firstFollowable = Math.min(...(harmed.length ? harmed : outages));
-    const losses = (result.harms || []).filter(h => h.kind === 'lost');
-    /** Every lost message was removed on purpose, as by a TTL, a length limit or retention. */
-    this.deleted = losses.length > 0 && losses.every(h => h.cause === 'retention');
     const recorded = new Set(this.curves.map(c => c.kind));
     for (const h of result.harms || []) {
       const kind = countedAs(h.kind);
       const own = h.count - (h.shared || 0); // a message that several groups missed counts once
-      this.totals[kind] = (this.totals[kind] || 0) + own;
       // Of the other kinds only the first and the last time are known.
       if (!recorded.has(kind)) this.curves.push({kind, gone: null, points: [[h.first, 0], [h.last, own]]});
     }
-    if (!result.ledger && result.metrics.lost) { // a result of an earlier release
+    if (!result.ledger && lost) { // a result of an earlier release
       let sum = 0;
-      this.totals.lost = result.metrics.lost;
       this.curves.push({kind: 'lost', gone: null, points: [0, ...(result.series.lost || [])].map((n, i) => [i * result.series.step, (sum += n)])});
     }
   }
 
-  /** @type {(kind: string, n: number) => string} Names so many harms of a kind. */
-  describe = (kind, n) => (kind === 'lost' && this.deleted ? say('%s expired or deleted', count(n)) : HARM_WORDS[kind](n));
+  /**
+   * Names so many harms of a kind. Only the totals tell lost messages from expired ones.
+   * @param {string} kind
+   * @param {number} n
+   */
+  describe(kind, n) {
+    const {lost, expired} = this.counts;
+    if (kind !== 'lost' || !expired) return HARM_WORDS[kind](n);
+    if (!lost) return say('%s expired or deleted', count(n));
+    if (n < lost + expired) return say('%s lost or expired', count(n));
+    return say('%s, %s', HARM_WORDS.lost(lost), say('%s expired or deleted', count(expired)));
+  }
 
   /** @type {(t: number) => boolean} Reports whether a close-up can follow a message that was harmed before t. */
   followable = t => this.firstFollowable < t;

@@ -25,7 +25,7 @@ const MAX_QUERY = 1000; // characters
 const SEARCH_DELAY = 150; // ms without typing after which the engine ranks the questions
 
 const home = {
-  built: '', // the path and language of the list that the page has, also while a run hides it
+  built: '', // the path, language and revision of the list that the page has, also while a run hides it
   query: '',
   broker: '',
   searches: 0, // only the results of the last one are shown
@@ -49,7 +49,7 @@ export function enterHome(section) {
  */
 export function showHome(path, {q, broker}) {
   const [, tab = page.engine.canPlay ? '' : '#scenarios', card = ''] = `#${path}`.match(/^(#comparison|#scenarios|#questions)(?:\/(\w+))?$/) || [];
-  const key = path + languageNow();
+  const key = [path, languageNow(), page.catalogue.revision].join();
   const query = q ?? (['', 'all'].includes(card) ? undefined : card);
   const sameSearch = (query ?? home.query) === home.query && (broker ?? home.broker) === home.broker;
   const kept = home.built === key && sameSearch && !$('home').querySelector('.practice');

@@ -1,7 +1,7 @@
 // main.js: the page. It asks the engine, puts clusters side by side on one clock, and turns clicks into requests.
 import {say, msg, setLanguage, languageNow, otherLanguage, systemTitle} from './words.js';
 import {page, $, make, buttonOf, theDialog, shown, tell, markSection} from './page.js';
-import {scenarioNow, systemsOf} from './clusters.js';
+import {scenarioNow, systemsOf, namesOf} from './clusters.js';
 import {withoutEdit, linkOf} from './edits.js';
 import {SECTIONS, refreshHome} from './home.js';
 import {loadProgress, preference, setPreference, showUnsaved} from './progress.js';
@@ -13,6 +13,7 @@ import {openShare, openYaml, openHelp} from './panels.js';
 import {arrange, measure, draw} from './view.js';
 import {seek, play, stop, step, proceed} from './clock.js';
 import {change} from './asking.js';
+import {runYaml, followFiles} from './editing.js';
 import {menu} from './menu.js';
 import {freeView, relabelFree} from './free.js';
 import {openMachine, openLink, openSystem, resize, zoomIn} from './doing.js';
@@ -26,22 +27,17 @@ import {watch} from './live.js';
 const SPEEDS = [1, 2, 4, 0.5];
 const ENGINES = {http: HttpEngine, wasm: WasmEngine, file: FileEngine, live: LiveEngine};
 
-async function copy(text) {
-  try {
-    await navigator.clipboard.writeText(text);
-    return true;
-  } catch {
-    return false;
-  }
+/** Returns the request that gives somebody else what is on the screen. */
+function sharedRequest() {
+  if (freeView()) return page.steps.now;
+  // The receiver does not have the files that this server was started with. Only the engine knows whether a text has credentials.
+  const request = scenarioNow().file ? {v: 1, yaml: page.answer.yaml, edits: []} : (page.answer.redacted ?? page.asked);
+  return {...request, systems: namesOf(shown())};
 }
 
 async function share() {
   stop();
-  // The receiver does not have the files that this server was started with.
-  const own = scenarioNow().own && {v: 1, yaml: page.answer.yaml, systems: shown().map(r => r.name), edits: []};
-  // Only the engine knows whether a text has credentials, so a text is shared once it has been answered.
-  const request = own || page.answer?.redacted || (page.steps.now.yaml ? page.asked : page.steps.now);
-  openShare(location.origin + location.pathname + location.search + '#' + (await linkOf(request)), page.engine instanceof HttpEngine, copy);
+  openShare(location.origin + location.pathname + location.search + '#' + (await linkOf(sharedRequest())), page.engine instanceof HttpEngine);
 }
 
 /**
@@ -107,7 +103,7 @@ function wire() {
   $('redo').onclick = () => page.steps.canRedo && change(page.steps.redo(), {keep: true});
   $('yaml').onclick = () => {
     stop();
-    openYaml(page.answer.yaml, copy, text => change({v: 1, yaml: text, edits: []}));
+    openYaml(page.answer.yaml, runYaml);
   };
   $('share').onclick = share;
   $('help').onclick = () => {
@@ -147,7 +143,7 @@ function wire() {
     menu.open($('clusters').offsetWidth ? $('clusters') : $('more'), say('Clusters'), () => {
       for (const r of systemsOf())
         menu.tick(
-          systemTitle(r.name, r.model),
+          systemTitle(r.name, r.model, r.chinese),
           shown().some(s => s.name === r.name),
           on => {
             const names = systemsOf()
@@ -236,6 +232,7 @@ async function begin() {
     return;
   }
   await followAddress();
+  followFiles();
 }
 
 async function idle() {

@@ -54,14 +54,10 @@ class Menu {
       const items = [...el.querySelectorAll('button,input')];
       const i = items.indexOf(document.activeElement);
       const step = {ArrowDown: 1, ArrowUp: -1}[e.key];
-      if (step) items[(i + step + items.length) % items.length].focus();
-      else if (e.key === 'Escape') this.close();
-      else if (e.key !== 'Tab') {
-        e.stopPropagation();
-        return;
-      } else return;
+      e.stopPropagation(); // the page's shortcuts are not for a menu
+      if (!step) return;
       e.preventDefault();
-      e.stopPropagation();
+      items[(i + step + items.length) % items.length].focus();
     });
   }
 

@@ -1,7 +1,42 @@
 // panels.js: the page's dialogs: the settings of a system, the scenario as YAML, sharing and help.
 import {say, msg, local} from './words.js';
-import {theDialog, make} from './page.js';
+import {theDialog, make, button} from './page.js';
 import {settingName} from './deeds.js';
+
+/** @typedef {{line: number, column: number, text: any}} Problem a reason why the engine refuses a request */
+
+const MOST_PROBLEMS = 3;
+
+/** The YAML that was edited and has not run, with the text that it began as. It outlasts its dialog. */
+let yamlDraft = {of: '', text: ''};
+
+/**
+ * Shows the problems of a field's text in an element beside it; none clears them.
+ * @param {HTMLElement} field
+ * @param {HTMLElement} beside
+ * @param {Problem[]} problems
+ */
+function showProblems(field, beside, problems) {
+  const word = (/** @type {Problem} */ p) => (p.line ? say('Line %s, column %s: %s', p.line, p.column, local(p.text)) : local(p.text));
+  beside.replaceChildren(...problems.slice(0, MOST_PROBLEMS).map(p => make('p', {className: 'failure', textContent: word(p)})));
+  field.ariaInvalid = String(problems.length > 0);
+  beside.scrollIntoView({block: 'nearest'});
+}
+
+/**
+ * Selects a text from the position of a problem to the end of its line.
+ * @param {HTMLTextAreaElement} area
+ * @param {Problem} problem
+ */
+function selectProblem(area, {line, column}) {
+  const lines = area.value.split('\n');
+  const start = lines.slice(0, line - 1).reduce((n, text) => n + text.length + 1, 0);
+  const from = start + column - 1;
+  area.blur(); // only a new focus scrolls to the caret
+  area.setSelectionRange(from, from);
+  area.focus();
+  area.setSelectionRange(from, start + (lines[line - 1]?.length ?? 0));
+}
 
 // panel opens a dialog with a title and returns its body.
 export function panel(title, ...beside) {
@@ -13,47 +48,49 @@ export function panel(title, ...beside) {
   d.onclick = e => {
     if (e.target === d) d.close();
   };
-  if (!d.open) d.showModal();
+  if (!d.open) {
+    // The browser returns the focus too, but loses it if a field's last change event comes in between.
+    const opener = /** @type {HTMLElement} */ (document.activeElement);
+    d.addEventListener('close', () => d.open || opener.focus({preventScroll: true}), {once: true});
+    d.showModal();
+  }
   body.tabIndex = -1;
   return {dialog: d, body};
 }
 
+/**
+ * @param {import('./run.js').Run} run
+ * @param {any} catalogue
+ * @param {(key: string, value: string, refused: (problems: Problem[]) => void) => void} change closes the dialog, unless it calls refused
+ */
 export function openSettings(run, catalogue, change) {
   const all = catalogue.settings[run.model] || [];
   const versions = catalogue.versions[run.model] || [];
   const {dialog, body} = panel(say('Settings of %s', run.title));
   const set = {...run.result.config.defaults, ...run.result.config.set};
-  const done = (key, value) => {
-    dialog.close();
-    change(key, value);
-  };
-  const row = (key, value, help, values) => {
-    const control =
-      values && values.length
-        ? make(
-            'select',
-            {onchange: e => done(key, e.target.value)},
-            ...[...new Set([value, ...values.map(String)])]
-              .filter(v => v !== undefined && v !== '')
-              .map(v => make('option', {value: v, textContent: v, selected: v === value})),
-          )
-        : make('input', {
-            type: 'text',
-            value: value ?? '',
-            spellcheck: false,
-            onchange: e => {
-              if (e.target.value.trim() !== String(value ?? '')) done(key, e.target.value.trim());
-            },
-          });
+  const row = (key, given, help, values) => {
+    const value = String(given ?? '');
+    const choices = values?.length && [...new Set([value, ...values.map(String)])];
+    const control = choices
+      ? make('select', {}, ...choices.map(v => make('option', {value: v, textContent: v || say('not set'), selected: v === value})))
+      : make('input', {type: 'text', value, spellcheck: false});
+    const problems = make('div', {className: 'problems', role: 'alert'});
+    control.onchange = () => {
+      showProblems(control, problems, []);
+      const typed = control.value.trim();
+      if (dialog.open && typed !== value) change(key, typed, found => showProblems(control, problems, found)); // closing also ends the input
+    };
+    control.onkeydown = e => {
+      const cancels = e.key === 'Escape' && !e.isComposing && control.value !== value;
+      if (!cancels) return;
+      e.preventDefault(); // the next Escape closes the dialog
+      control.value = value;
+      showProblems(control, problems, []);
+    };
     control.setAttribute('aria-label', settingName(key));
     control.dataset.key = key;
-    return make(
-      'div',
-      {className: 'setting'},
-      make('b', {textContent: key === 'version' ? say('Version') : settingName(key)}),
-      control,
-      ...(help ? [make('small', {textContent: help})] : []),
-    );
+    const name = make('b', {textContent: key === 'version' ? say('Version') : settingName(key)});
+    return make('div', {className: 'setting'}, name, control, problems, help ? make('small', {textContent: help}) : '');
   };
   // Kafka has either KRaft controllers or ZooKeeper servers.
   const unused = run.model !== 'kafka' ? null : set.coordination === 'kraft' ? /zookeeper/ : /^controllers$|controller\.quorum|broker\.(session|heartbeat)/;
@@ -78,34 +115,52 @@ export function openSettings(run, catalogue, change) {
   find.focus();
 }
 
-// openYaml shows the scenario, and calls run with an edited one.
-export function openYaml(text, copy, run) {
-  const area = make('textarea', {value: text, id: 'yaml-text', spellcheck: false});
-  const b = make('button', {
-    type: 'button',
-    className: 'go',
-    textContent: say('Copy'),
-    onclick: async () => {
-      b.textContent = say((await copy(area.value)) ? msg('Copied') : msg('Select the text and copy it'));
-    },
-  });
-  const again = make('button', {
-    type: 'button',
-    className: 'go',
-    textContent: say('Run scenario'),
-    disabled: true,
-    onclick: () => {
-      dialog.close();
-      run(area.value);
-    },
-  });
-  const {dialog, body} = panel('YAML', again, b);
-  area.oninput = () => {
-    again.disabled = area.value === text;
+/**
+ * Returns a button that copies a text.
+ * @param {() => string} read
+ * @param {string} className
+ */
+function copyButton(read, className) {
+  const copy = () =>
+    Promise.resolve(navigator.clipboard) // a page that is not secure has none
+      .then(clipboard => clipboard.writeText(read()))
+      .then(() => say('Copied'), () => say('Select the text and copy it'));
+  const el = button(say('Copy'), async () => (el.textContent = await copy()), className);
+  return el;
+}
+
+/**
+ * Shows the scenario, which can be edited.
+ * @param {string} text
+ * @param {(text: string, refused: (problems: Problem[]) => void) => void} run closes the dialog, unless it calls refused
+ */
+export function openYaml(text, run) {
+  const area = make('textarea', {value: yamlDraft.of === text ? yamlDraft.text : text, id: 'yaml-text', spellcheck: false, ariaLabel: 'YAML'});
+  const problems = make('div', {className: 'problems', role: 'alert'});
+  const refused = (/** @type {Problem[]} */ found) => {
+    if (found[0].line) selectProblem(area, found[0]);
+    showProblems(area, problems, found);
   };
-  area.setAttribute('aria-label', 'YAML');
-  body.append(make('p', {textContent: say('This is the scenario that was run. Save it as a file, and mqsim run gives the same result. You can also edit it here.')}));
-  body.append(area);
+  const noteEdit = () => {
+    yamlDraft = {of: text, text: area.value};
+    again.disabled = discard.hidden = area.value === text;
+  };
+  const restore = () => {
+    area.value = text;
+    noteEdit();
+    showProblems(area, problems, []);
+    area.focus();
+  };
+  const again = Object.assign(button(say('Run scenario'), () => run(area.value, refused), 'go'), {id: 'run-yaml'});
+  const discard = Object.assign(button(say('Discard my edits'), restore, 'go'), {id: 'discard-yaml'});
+  area.oninput = noteEdit;
+  noteEdit();
+
+  const note = make('p', {textContent: say('This is the scenario that was run. Save it as a file, and mqsim run gives the same result. You can also edit it here.')});
+  if (area.value !== text) note.textContent = say('The text has edits that you have not run yet.');
+  const {body} = panel('YAML', again, copyButton(() => area.value, 'go'));
+  body.classList.add('editor');
+  body.append(note, problems, area, discard);
   area.style.height = Math.min(520, Math.max(60, text.split('\n').length * 19 + 26)) + 'px';
 }
 
@@ -113,16 +168,14 @@ export function openYaml(text, copy, run) {
  * Shows a link to the present run, and says what its receiver needs.
  * @param {string} link
  * @param {boolean} local the link points to this machine
- * @param {(text: string) => Promise<boolean>} copy
  */
-export function openShare(link, local, copy) {
+export function openShare(link, local) {
   const text = local ? say('Run "mqsim play" and paste this into the search box under "Course": %s', link.slice(link.indexOf('#'))) : link;
-  const onclick = async () => (b.textContent = say((await copy(text)) ? msg('Copied') : msg('Select the text and copy it')));
-  const b = make('button', {className: 'go primary', textContent: say('Copy'), onclick});
   const note = local
     ? say('This page runs on your machine, so others cannot open its address. The receiver needs mqsim, or a site made with "mqsim play --static". Send them this text:')
     : say('This link opens the scenario with your changes for anyone who can reach this site.');
-  panel(say('Share'), b).body.append(make('p', {textContent: note}), make('textarea', {id: 'share-text', value: text, readOnly: true, rows: 5, ariaLabel: say('Share')}));
+  const {body} = panel(say('Share'), copyButton(() => text, 'go primary'));
+  body.append(make('p', {textContent: note}), make('textarea', {id: 'share-text', value: text, readOnly: true, rows: 5, ariaLabel: say('Share')}));
 }
 
 // openHelp lists the keys. plays: scenarios can be changed; follows: there are messages to follow; seeks: there is a time axis.

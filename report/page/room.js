@@ -68,7 +68,7 @@ export function countersOf(run, t, lag, waiting) {
     out.unshift([isAllClear ? 'safe' : 'kept', run.seeds?.new_loss ? say('none lost with this seed') : say('no message lost')]);
   }
   const {longest} = run.service(t);
-  if (longest > 0.05) out.push(['downtime', say('write downtime %s', lasting(longest))]);
+  if (longest > 0.05) out.push(['downtime', say('write downtime %s', t >= run.end && !run.live ? run.wordDowntime('write') : lasting(longest))]);
   if (waiting) out.push(['waiting', say('%s sends waiting', count(waiting))]);
   if (lag) out.push(['lag', say('consumer lag %s', count(lag))]);
   return out;
@@ -89,7 +89,7 @@ export class Room {
     this.scale = Math.max(...runs.map(r => r.longestLog));
     // A lesson that sends a handful of messages has no rate to speak of.
     this.throughput = run.live || (run.label && run.rate < 2) ? null : new Throughput(run, runs);
-    /** @type {Map<string, HTMLButtonElement>} by host, by a consumer's seat, or by the step of a size */
+    /** @type {Map<string, HTMLButtonElement>} by host, by a consumer's seat, by the step of a size, or by a tool's class */
     this.buttons = new Map();
     this.status = make('span', {className: 'st'});
     this.counters = make('p', {className: 'counters'});
@@ -103,6 +103,7 @@ export class Room {
       tools.append(make('button', {className: 'zoom', textContent: say('Close-up'), onclick: () => act.closeUp(this.run)}));
     if (act.settings)
       tools.append(make('button', {className: 'gear', textContent: say('Settings'), title: say('Settings of %s', run.title), onclick: () => act.settings(this.run)}));
+    for (const tool of tools.querySelectorAll('button')) this.buttons.set(tool.className, tool);
     const caveats = (run.result.caveats || []).map((/** @type {any} */ text) => make('p', {className: 'system caveat', textContent: local(text)}));
     this.top = make('div', {className: 'about'}, make('header', {}, make('h2', {textContent: run.title}), this.status), this.system, ...caveats, this.counters);
     if (this.throughput) this.counters.before(this.throughput.el);

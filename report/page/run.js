@@ -1,5 +1,5 @@
 // run.js: the state of one run at any time. It knows neither the page nor the clock.
-import {systemTitle, local} from './words.js';
+import {say, systemTitle, local, fixed} from './words.js';
 import {along} from './lines.js';
 import {Harms} from './harms.js';
 
@@ -83,14 +83,16 @@ export class Run {
    * @param {any} result a result with a picture
    * @param {boolean} live the run is still going, and its window is the part that is known
    * @param {any} [label] its name in a lesson, in both languages
+   * @param {string} [chinese] the Chinese for its name in a built-in scenario
    */
-  constructor(result, live = false, label) {
+  constructor(result, live = false, label, chinese) {
     const picture = result.picture;
     const timeline = picture.moments || result.story || [];
     this.result = result;
     this.name = result.system;
     this.model = result.model;
     this.label = label;
+    this.chinese = chinese;
     /** @type {import('./seeds.js').SeedFindings | undefined} what other seeds change about its conclusion */
     this.seeds = undefined;
     // A lesson describes its clusters itself, and needs the ISR only where a server fails.
@@ -145,7 +147,24 @@ export class Run {
   }
 
   get title() {
-    return local(this.label) || systemTitle(this.name, this.model);
+    return local(this.label) || systemTitle(this.name, this.model, this.chinese);
+  }
+
+  /** Says why the run proves nothing; empty if it is valid. */
+  get invalidity() {
+    const {verdict, invalid = [], invalid_zh = []} = this.result;
+    return verdict === 'invalid' ? say('%s: %s', this.title, say('invalid run: %s', local({en: invalid[0], zh: invalid_zh[0]}))) : '';
+  }
+
+  /**
+   * Words the report's downtime of a side. As there, a plus marks one that had not ended.
+   * @param {'write' | 'read'} side
+   */
+  wordDowntime(side) {
+    const seconds = side === 'write' ? this.downtime.writes : this.downtime.reads;
+    const isOpen = this.result.picture.open_sides?.includes(side);
+    const isCoarse = !seconds || seconds >= (isOpen ? 9.95 : 100);
+    return fixed(seconds, isCoarse ? 0 : 1) + (isOpen ? '+ s' : ' s');
   }
 
   /**
@@ -196,6 +215,20 @@ export class Run {
 
   /** @type {(host: string, stream: Stream, t: number) => boolean} */
   leads = (host, stream, t) => this.leadersOf(stream, t).some(l => l.host === host);
+
+  /**
+   * Returns the selector that names a server's role in any cluster, if the server leads or follows in one of some partitions.
+   * @param {string} host
+   * @param {number} t
+   * @param {Stream[]} streams
+   */
+  selectorOf(host, t, streams = this.streams) {
+    if (streams.some(s => this.leads(host, s, t))) return 'primary';
+    return streams.some(s => this.sourceOf(host, s, t)) ? 'replica' : undefined;
+  }
+
+  /** @type {(selector: string, t: number) => boolean} Reports whether a selector of selectorOf finds a server. It means the first partition. */
+  canSelect = (selector, t) => this.servers.some(host => this.selectorOf(host, t, this.streams.slice(0, 1)) === selector);
 
   /** @type {(stream: Stream, t: number) => string[] | undefined} Returns the ISR of a Kafka partition. */
   isrOf = (stream, t) => stream.inSync.findLast(s => s.from <= t)?.hosts;
@@ -329,7 +362,7 @@ export class Run {
       if (o.scope === 'full') now = o;
       else part = o;
     }
-    if (t >= this.end && !this.live) longest = this.downtime.writes || longest; // an earlier release recorded no such figure
+    if (t >= this.end && !this.live) longest = this.downtime.writes;
     const from = Math.max(now?.from ?? t, t - 1.5);
     const total = (/** @type {string} */ series, /** @type {number} */ at) => this.sums[series][Math.min(this.sums[series].length - 1, this.stepAt(at))];
     const recent = (/** @type {string} */ series) => total(series, t) - total(series, from);

@@ -54,7 +54,9 @@ function bandsOf(run) {
     });
   const downtime = run.outages.filter(o => o.kind === 'write' && (o.scope === 'full' || !run.live)).map(o => {
     const to = o.to ?? run.result.ended;
-    return {kind: 'downtime', from: o.from, to, labels: [say('write downtime %s', lasting(to - o.from)), lasting(to - o.from)]};
+    const isReported = !run.live && Math.abs(to - o.from - run.downtime.writes) < 0.05; // the other periods only get their length
+    const length = isReported ? run.wordDowntime('write') : lasting(to - o.from);
+    return {kind: 'downtime', from: o.from, to, labels: isReported || run.live ? [say('write downtime %s', length), length] : [length]};
   });
   const splits = run.streams.flatMap(s => s.splitBrains).map(([from, to]) => ({kind: 'split', from, to, labels: [say('split brain')]}));
   const lags = [];

@@ -1,7 +1,7 @@
 // view.js: arranges the headline, the clusters, the legend and the time axis in the room that there is.
 import {say, local, languageNow} from './words.js';
 import {page, $, buttonOf, calm, isGuided, shown, button, make, setText} from './page.js';
-import {scenarioNow, systemsOf, pickSystems} from './clusters.js';
+import {scenarioNow, systemsOf, pickSystems, namesOf} from './clusters.js';
 import {beatsOf, Pace} from './pace.js';
 import {widthOf} from './pen.js';
 import {Room, statusOf} from './room.js';
@@ -10,6 +10,7 @@ import {headlineAt, eventHeadline, decidingBeat} from './sentences.js';
 import {editWords} from './deeds.js';
 import {lessonNow, lessonTitle, lessonBeats, lessonSummary, lessonWays, decidingFigure} from './lesson.js';
 import {showExhibit} from './exhibits.js';
+import {drawExpectations} from './expectations.js';
 import {endingButtons} from './ending.js';
 import {seedNotes, showBlocks} from './seeds.js';
 import {markStudied} from './progress.js';
@@ -51,7 +52,7 @@ function speak() {
   showExhibit(s.stop, s.on[0], ended && lessonNow() ? lessonSummary() : []);
   for (const el of [$('say'), ...$('exhibit').querySelectorAll('.summary, .step-key')]) markTerms(el);
   const isExperiment = page.asked.lesson && page.asked.edits.length;
-  if (ended && page.asked.scenario && !isExperiment) markStudied(page.asked.lesson || page.asked.scenario);
+  if (ended && page.asked.scenario && !isExperiment && !scenarioNow().file) markStudied(page.asked.lesson || page.asked.scenario);
   buttonOf('onward').disabled = !stopped;
   setText($('onward'), continueText());
 }
@@ -119,6 +120,18 @@ function made() {
   });
 }
 
+/** Returns what a reader must know about the run that is shown: that it is a preview, or that its file has become invalid. */
+function drawWarnings() {
+  const {problem} = scenarioNow();
+  const warnings = [];
+  if (problem) {
+    const lines = [...local(problem).split('\n').slice(0, 3), say('This is the run of its last valid version.')];
+    warnings.push(make('span', {id: 'file-problem', className: 'failure', role: 'alert', textContent: lines.join('\n')}));
+  }
+  if (page.answer?.preview) warnings.push(make('span', {id: 'preview', textContent: say('Preview at reduced load: its figures are not those of the full run.')}));
+  return warnings;
+}
+
 /** Shows the changes that were made, and their effects. */
 export function changes() {
   const box = $('changes');
@@ -128,8 +141,10 @@ export function changes() {
   if (page.live && key === box.dataset.key) return; // a button must not be replaced during a click
   box.dataset.key = key;
   box.replaceChildren(
+    ...drawWarnings(),
     ...done.map(([text, undo]) => Object.assign(button(text, undo, page.live ? 'back' : ''), {ariaLabel: page.live ? text : say('Remove: %s', text)})),
     ...notes.map(textContent => make('span', {className: 'diff', textContent})),
+    ...drawExpectations(),
   );
   box.hidden = !box.childNodes.length && !page.answer?.sizes; // the first note must not move a size's button from under the pointer
   buttonOf('undo').disabled = !page.steps.canUndo;
@@ -152,7 +167,8 @@ function predictionFor(names) {
  * @param {boolean} fresh a scenario has just been opened, so the page asks for a prediction
  */
 export function arrange(fresh = false) {
-  const names = page.asked.systems?.length ? page.asked.systems : pickSystems(page.runs).map(s => s.name);
+  const chosen = page.asked.systems?.filter((/** @type {string} */ name) => namesOf(page.runs).includes(name));
+  const names = chosen?.length ? chosen : namesOf(pickSystems(page.runs, page.asked));
   const runs = page.runs.filter(r => names.includes(r.name));
   const lesson = lessonNow();
   const resolved = page.answer?.lesson;
@@ -164,7 +180,8 @@ export function arrange(fresh = false) {
   page.beats = resolved ? lessonBeats(resolved, runs) : beatsOf(runs);
   page.rooms = runs.map(r => new Room(r, page.act.room, runs, decidingFigure(r.name), page.answer?.sizes?.[r.name]));
   $('rooms').replaceChildren(...page.rooms.map(r => r.el));
-  const again = page.rooms.find(r => r.run.name === system)?.buttons.get(focused.getAttribute('data-host') || focused.getAttribute('data-size'));
+  const buttons = page.rooms.find(r => r.run.name === system)?.buttons;
+  const again = buttons?.get(focused.getAttribute('data-host') || focused.getAttribute('data-size') || focused.className);
   again?.focus({preventScroll: true});
   const select = (/** @type {string} */ name) => {
     focusOn(name);

@@ -92,10 +92,13 @@ export function count(n) {
 /** @type {(n: number) => string} Writes a size: 512 B, 4.1 KiB, 1.0 MiB. */
 export const bytes = n => (n < 1024 ? n + ' B' : n < 1000 * 1024 ? (n / 1024).toFixed(1) + ' KiB' : (n / 2 ** 20).toFixed(1) + ' MiB');
 
+/** @type {(n: number, digits: number) => string} Rounds a half up as reports do, also one that a binary fraction stores as slightly less. */
+export const fixed = (n, digits) => (n + 1e-9).toFixed(digits);
+
 // lasting writes a span of time as reports do: 212 ms, 6.5 s, 33 s.
 export function lasting(s) {
   if (s < 0.9995) return Math.round(s * 1000) + ' ms';
-  return (s < 99.95 ? s.toFixed(1) : Math.round(s)) + ' s';
+  return fixed(s, s < 99.95 ? 1 : 0) + ' s';
 }
 
 // list joins names: a, b and c.
@@ -106,9 +109,9 @@ export function list(names) {
 
 const BRANDS = {kafka: 'Kafka', rocketmq: 'RocketMQ', rabbitmq: 'RabbitMQ'};
 
-// systemTitle turns kafka-acks1 into Kafka acks1; names without a broker's stay as they are.
-export function systemTitle(name, model) {
-  const brand = BRANDS[model];
-  if (!brand || !name.startsWith(model)) return name;
-  return brand + name.slice(model.length).replace(/^-/, ' ').replace(/-/g, ' ');
+// systemTitle turns kafka-acks1 into Kafka acks1; names without a broker's stay as they are. chinese translates all but the broker.
+export function systemTitle(name, model, chinese = '') {
+  const brand = name.startsWith(model) && BRANDS[model];
+  if (chinese && language === 'zh') return brand ? `${brand} ${chinese}` : chinese;
+  return brand ? brand + name.slice(model.length).replace(/-/g, ' ') : name;
 }

@@ -97,7 +97,7 @@ func TestEveryCommandGivesTheSameDowntime(t *testing.T) {
 				assert.Equal(t, want, result.Downtime{Writes: got["write_downtime"], Reads: got["delivery_downtime"]}, "compare")
 			}
 
-			assert.Regexp(t, "write downtime 0 ms → "+writes+" s .*read downtime 0 ms → "+reads+" s .*write downtime "+writes+" s", tellInPage(t, healthy, failed))
+			assert.Regexp(t, "write downtime 0 s → "+writes+" s .*read downtime 0 s → "+reads+" s .*write downtime "+writes+" s", tellInPage(t, healthy, failed))
 		})
 	}
 }

@@ -21,9 +21,9 @@ import (
 )
 
 // startPlay starts the program with its default flags and a state directory. It returns the printed address, and a function that kills it.
-func startPlay(t *testing.T, state string) (url string, kill func()) {
+func startPlay(t *testing.T, state string, files ...string) (url string, kill func()) {
 	t.Helper()
-	cmd := exec.Command("mqsim", "play")
+	cmd := exec.Command("mqsim", append([]string{"play"}, files...)...)
 	cmd.Env = append(os.Environ(), "XDG_STATE_HOME="+state, "PATH=") // without a PATH, it opens no browser of the user's
 	out, err := cmd.StdoutPipe()
 	require.NoError(t, err)

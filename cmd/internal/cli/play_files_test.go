@@ -1,0 +1,90 @@
+package cli
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/chromium"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+)
+
+const playedFile = `name: mine
+title: My cluster
+duration: 6s
+workload: {producerRate: 10}
+systems:
+  rabbitmq: {nodes: 1}
+expect:
+  rabbitmq: [acked == 60]
+`
+
+// list returns the texts of the elements that match a selector.
+func (b playTab) list(selector string) string {
+	b.t.Helper()
+	return b.do(fmt.Sprintf(`[...document.querySelectorAll(%q)].map(e => e.firstChild.textContent).join(' | ')`, selector))
+}
+
+// awaitText waits until an element contains a text.
+func (b playTab) awaitText(selector, text string) {
+	b.t.Helper()
+	b.await(fmt.Sprintf(`document.querySelector(%q)?.textContent.includes(%q)`, selector, text))
+}
+
+func TestPlayFollowsTheUsersFiles(t *testing.T) {
+	testflag.Long(t)
+	dir := t.TempDir()
+	write := func(name string, changes ...string) string {
+		path := filepath.Join(dir, name)
+		require.NoError(t, os.WriteFile(path, []byte(strings.NewReplacer(changes...).Replace(playedFile)), 0o600))
+		return path
+	}
+	first, second := write("a.yaml"), write("b.yaml", "Rate: 10", "Rate: 20")
+	withCases := write("c.yaml", "expect:", "cases: {short: {duration: 3s}, long: {label: Longer, duration: 9s}, own: {title: Its own}}\nexpect:")
+
+	b := playTab{t, chromium.Start(t, 5*time.Minute)}
+	url, _ := startPlay(t, t.TempDir(), first, second, withCases)
+	b.open(url)
+	require.Equal(t, "Expectations: 1 met.", b.list("#expectations summary"))
+
+	// The page follows an edit, also of the name, and shows a cluster that it adds.
+	write("a.yaml", "mine", "renamed", "6s", "5s", "{nodes: 1}", "{nodes: 1}\n  other: {like: rabbitmq}")
+	b.awaitText("#expectations", "RabbitMQ: acked == 60, was 50")
+	require.Equal(t, "RabbitMQ | other", b.list(".room h2"))
+
+	// A click keeps the expectations, and an edit keeps the click.
+	b.do(`mqsimPlay.seek(4)`)
+	b.click(`button[data-host="n1"]`)
+	b.click(`#menu [data-action="pause"]`)
+	b.do(`mqsimPlay.idle()`)
+	require.Regexp(t, `(?s)acked == 60.*action: pause`, b.do(`mqsimPlay.yaml()`))
+	require.Equal(t, "Expectations: 0 met, 1 failed.", b.list("#expectations summary"))
+
+	// An error has its position in the file, also after a reload.
+	write("a.yaml", "nodes", "nodez")
+	b.awaitText("#file-problem", first+":6:14: ")
+	address := b.do(`location.href`)
+	b.do(`location.hash = '#course'`)
+	b.open(url + address[strings.Index(address, "#"):])
+	b.awaitText("#file-problem", first+":6:14: ")
+	write("a.yaml", "== 60", "> 10")
+	b.awaitText("#expectations", "Expectations: 1 met.")
+	require.Empty(t, b.list("#file-problem"))
+	require.Equal(t, "RabbitMQ", b.list(".room h2"))
+	require.Contains(t, b.do(`mqsimPlay.yaml()`), "action: pause")
+
+	b.do(`mqsimPlay.go('#scenarios')`)
+	titles := []string{first + ": My cluster", second + ": My cluster", "short: My cluster", "Longer: My cluster", "Its own"}
+	require.Equal(t, strings.Join(titles, " | "), b.list("#home .picks:first-of-type .pick"))
+	b.click("#home .pick:nth-child(2)")
+	b.awaitText("#expectations", "was 120")
+
+	require.NoError(t, os.Remove(second))
+	b.awaitText("#file-problem", "cannot read "+second)
+	require.Empty(t, b.do(`mqsimPlay.errors().join()`))
+}

@@ -1,0 +1,97 @@
+// editing.js: changes that are typed: a setting, the YAML, or a file of the user in their own editor.
+import {say} from './words.js';
+import {page, theDialog, tell} from './page.js';
+import {scenarioNow, systemsFor, systemsOf, carryOver} from './clusters.js';
+import {load, showAgain} from './router.js';
+import {showRun, completePreview, change} from './asking.js';
+import {changes, measure} from './view.js';
+
+/** @import {Problem} from './panels.js' */
+
+const FILE_POLL = 700; // ms between two looks at the user's files
+
+/**
+ * Asks whether a request can run. If the engine does not respond, the run will say so.
+ * @param {any} request
+ * @param {AbortSignal} signal
+ * @returns {Promise<{problems: Problem[], scenario?: import('./clusters.js').Playable}>}
+ */
+const checkRequest = (request, signal) =>
+  page.engine.play({...request, systems: systemsFor(request), check: true, preview: true}, signal).catch(() => ({problems: []}));
+
+/**
+ * Closes the open dialog and runs what was typed into it. If the engine refuses that, the dialog stays as it is.
+ * @param {(signal: AbortSignal) => Promise<any>} prepare returns the request
+ * @param {(problems: Problem[]) => void} refused
+ * @param {Parameters<typeof showRun>[2]} [options]
+ */
+export function submitEdit(prepare, refused, options) {
+  return load(async signal => {
+    const request = await prepare(signal);
+    const {problems} = await checkRequest(request, signal);
+    signal.throwIfAborted();
+    if (problems.length && theDialog().open) {
+      refused(problems);
+      await completePreview(signal);
+      signal.throwIfAborted();
+      tell('');
+      return;
+    }
+    theDialog().close();
+    await showRun(request, signal, options);
+  });
+}
+
+/**
+ * Runs an edited YAML on the clusters that were chosen.
+ * @param {string} yaml
+ * @param {(problems: Problem[]) => void} refused
+ */
+export function runYaml(yaml, refused) {
+  const prepare = async (/** @type {AbortSignal} */ signal) => {
+    const request = {v: 1, yaml, edits: []};
+    const {scenario} = await checkRequest(request, signal);
+    return scenario?.systems.length ? {...request, systems: carryOver(scenario.systems, systemsOf())} : request;
+  };
+  return submitEdit(prepare, refused);
+}
+
+/** Reports whether the user is in the middle of something that a new run would end. */
+const isOccupied = () => !!page.busy || theDialog().open;
+
+/** Shows the present version of the user's files, if one has changed. */
+async function refreshFiles() {
+  const revision = await page.engine.answer('revision');
+  if (revision === page.catalogue.revision) return;
+  const catalogue = await page.engine.catalogue();
+  if (isOccupied()) return;
+
+  const before = scenarioNow();
+  page.catalogue = catalogue;
+  if (document.body.matches('.at-home, .at-free')) {
+    if (page.section === '#scenarios') await showAgain();
+    return;
+  }
+
+  const ofFile = catalogue.scenarios.filter((/** @type {any} */ s) => s.file && s.file === before.file);
+  const after = ofFile.find((/** @type {any} */ s) => s.name === before.name) ?? ofFile[0]; // the case may be gone
+  if (!after || after.revision === before.revision) return;
+  if (after.problem) {
+    changes();
+    measure();
+    return;
+  }
+
+  const systems = carryOver(after.systems, before.systems);
+  const edits = page.asked.edits.filter((/** @type {any} */ e) => !e.system || after.systems.some((/** @type {any} */ s) => s.name === e.system));
+  const why = say('%s has changed.', after.file);
+  await change({...page.asked, scenario: after.name, systems, edits}, {keep: true, rewritten: true, why});
+}
+
+/** Follows the edits of the files that mqsim play was started with, for as long as the page is open. */
+export async function followFiles() {
+  while (!page.catalogue || page.catalogue.revision) {
+    await new Promise(done => setTimeout(done, FILE_POLL));
+    if (page.catalogue?.revision && !document.hidden && !isOccupied()) await refreshFiles().catch(() => {}); // the user's next request tells a failure
+  }
+}
