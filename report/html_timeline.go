@@ -248,15 +248,17 @@ func (t *htmlTable) strip(r *result.Result, side result.Side, label string) html
 				continue
 			}
 			partial := isPartial(r, in)
-			occurrences := in.Occurrences
-			if len(occurrences) == 0 {
-				occurrences = [][2]result.Number{{in.From, in.To}}
-			}
-			for _, o := range occurrences {
+			for _, o := range listOccurrences(in) {
 				one := *in
 				one.From, one.To = o[0], o[1]
 				add(o[0], o[1], partial, string(in.Kind), t.incidentTitle(&one))
 			}
+		}
+	}
+	if side == result.ReadSide {
+		for _, p := range findIdleReads(r) {
+			why := t.say("reads: nothing to deliver for %s, because writes were down or messages were lost", span(p.to-p.from))
+			add(p.from, p.to, p.isPartial, string(result.Down), why)
 		}
 	}
 	for _, o := range r.Outages {
