@@ -14,15 +14,21 @@ import (
 // trackedSeeds is the default number of seeds of a mean.
 const trackedSeeds = 10
 
-// track returns an audit that has only the means of the main failures. It leaves out those that cannot be simulated.
+// track returns an audit that has only the means of the main failures, and an event that says of each failure whether most of its seeds
+// lose messages. It leaves out the failures that cannot be simulated, and those whose effects no setting prevents.
 func (p *plan) track(ctx context.Context, pl *player) (*auditrecord.Cluster, error) {
 	out := &auditrecord.Cluster{Name: cmp.Or(p.Title, p.Name), Model: p.Model, Record: &auditrecord.Record{}}
 	for _, f := range p.failures() {
-		if !slices.Contains(auditrecord.MainFailures, f.id) {
+		isMain := slices.Contains(auditrecord.MainFailures, f.id)
+		if f.inherent && !isMain {
 			continue
 		}
 
-		bySeed, err := pl.playSeeds(ctx, p, &f, cmp.Or(p.opt.Seeds, trackedSeeds))
+		seeds := 1
+		if isMain {
+			seeds = cmp.Or(p.opt.Seeds, trackedSeeds)
+		}
+		bySeed, err := pl.playSeeds(ctx, p, &f, seeds)
 		if err != nil {
 			return nil, err
 		}
@@ -30,15 +36,26 @@ func (p *plan) track(ctx context.Context, pl *player) (*auditrecord.Cluster, err
 			continue
 		}
 
-		for _, metric := range auditrecord.FailureMetrics {
-			var sum result.Number
-			for i := range bySeed {
-				sum += bySeed[i].findWorst(metric, result.Int(int64(f.seconds-failsAt)))
-			}
-			out.Record.Means = append(out.Record.Means, auditrecord.Mean{Failure: f.id, Metric: metric, Value: sum / result.Number(len(bySeed))})
+		if !f.inherent {
+			losing := slices.DeleteFunc(slices.Clone(bySeed), func(o outcome) bool { return o.findWorst("lost", 0) == 0 })
+			out.Events = append(out.Events, auditrecord.Event{ID: f.id, Lost: 2*len(losing) > seeds})
+		}
+		if isMain {
+			out.Record.Means = append(out.Record.Means, listMeans(&f, bySeed)...)
 		}
 	}
 	return out, nil
+}
+
+func listMeans(f *failure, bySeed []outcome) (means []auditrecord.Mean) {
+	for _, metric := range auditrecord.FailureMetrics {
+		var sum result.Number
+		for i := range bySeed {
+			sum += bySeed[i].findWorst(metric, result.Int(int64(f.seconds-failsAt)))
+		}
+		means = append(means, auditrecord.Mean{Failure: f.id, Metric: metric, Value: sum / result.Number(len(bySeed))})
+	}
+	return means
 }
 
 // playSeeds returns the outcome of a failure, with all its timings, for each of the first seeds.

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"io"
 	"slices"
+	"strings"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/auditrecord"
@@ -21,6 +22,7 @@ const (
 )
 
 // historyFloors are the least values that are written. The action alerts on the ratio of two values, which means nothing near zero.
+// Only no loss at all stays 0: the action takes two zeros as equal, and alerts on any loss after one.
 var historyFloors = map[string]result.Number{"lost": result.Int(1), "write_downtime": result.Int(5), "read_downtime": result.Int(5)}
 
 // tracked is an entry of such a file. Its name begins with a path, since two environments often name their clusters alike.
@@ -31,10 +33,15 @@ type tracked struct {
 	Extra string        `json:"extra,omitempty"`
 }
 
+// writeHistory writes such a file. The action fails on an empty list, so one without figures has an entry that says so.
 func writeHistory(w io.Writer, entries []tracked) error {
+	if len(entries) == 0 {
+		entries = []tracked{{Name: "clusters that could be measured", Unit: "clusters"}}
+	}
+
 	e := json.NewEncoder(w)
 	e.SetIndent("", "  ")
-	return e.Encode(append([]tracked{}, entries...))
+	return e.Encode(entries)
 }
 
 // track returns the entries of those histories that an output asks for.
@@ -76,6 +83,9 @@ func (c *gatedCluster) trackFigure(situation, metric string, mean result.Number)
 	entry := tracked{Name: c.nameEntry(situation, metric), Unit: "s", Value: max(mean, historyFloors[metric]), Extra: "mean: " + mean.Fixed(1)}
 	if metric == "lost" {
 		entry.Unit = "messages"
+		if mean == 0 {
+			entry.Value = 0
+		}
 	}
 	return entry
 }
@@ -106,6 +116,18 @@ func (m *rateMeter) trackFailures(ctx context.Context, c *gatedCluster) (entries
 
 	for _, mean := range r.Clusters[0].Record.Means {
 		entries = append(entries, c.trackFigure(mean.Failure, mean.Metric, mean.Value))
+	}
+
+	// The main failures alone would miss a loss that takes two faults, such as followers that fall behind before their leader fails.
+	var losing []string
+	for _, e := range r.Clusters[0].Events {
+		if e.Lost {
+			losing = append(losing, e.ID)
+		}
+	}
+	if len(r.Clusters[0].Events) > 0 {
+		entries = append(entries, tracked{Name: c.nameEntry("all", "failures_with_loss"), Unit: "failures",
+			Value: result.Int(int64(len(losing))), Extra: strings.Join(losing, ", ")})
 	}
 	return entries, nil
 }
