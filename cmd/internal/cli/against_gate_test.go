@@ -329,10 +329,10 @@ func TestTheCostOfAFixPassesAgainstARevision(t *testing.T) {
 	requireGate(t, "HEAD . --version 4.9", codeOK, `^OK: .*1 problem is solved\n.*messages are lost\n[^✗?]*$`)
 }
 
-func TestANewScenarioLeavesTheVerdictComplete(t *testing.T) {
+func TestANewClusterLeavesTheVerdictComplete(t *testing.T) {
 	testflag.Long(t)
 	t.Chdir(filetree.NewRepository(t, nil))
-	files{"pay.yaml": "name: pay\nduration: 2s\nworkload: {producerRate: 5}\nsystems: {rabbitmq: {version: '4.2', nodes: 1}}\n"}.Write(t, ".")
+	files{"compose.yml": withoutVolume + "    cpus: 0.02\n"}.Write(t, ".")
 	require.NotContains(t, acceptPrinted(t, requireGate(t, "HEAD .", codeFail, "critical finding")), "failure=new")
 	requireGate(t, "HEAD .", codeOK, `^OK: .*\n.*the cluster is new`)
 }
