@@ -95,9 +95,11 @@ func (c *auditedCluster) isDown(kind int) bool {
 	})
 }
 
+func (c *auditedCluster) isOfScenario() bool { return c.Record != nil && c.Record.Scenario != "" }
+
 // run names a cluster as the lines of --accept do: by its scenario and system, or by its deployment and broker.
 func (c *auditedCluster) run() Run {
-	if c.Record != nil && c.Record.Scenario != "" {
+	if c.isOfScenario() {
 		return Run{Scenario: c.Record.Scenario, System: c.Name}
 	}
 	return Run{Scenario: joinWords(c.Name), System: c.Model, path: c.Source.Path}

@@ -35,21 +35,13 @@ type Problem struct {
 	isFinal    bool     // no line accepts it
 	metric     string   // of the figures that show it in Failures, if any do
 	at         string   // the file:line that causes it, if that is known
+	// effect and cause are the parts of Why, if that names changed keys.
+	effect, cause result.Text
 }
 
 func (p Problem) fails() bool { return p.Class == Regression && !p.Accepted }
 
 func (p Problem) isGain() bool { return p.Class == Improvement }
-
-// wordProblems returns a line for each selected problem.
-func (c *Comparison) wordProblems(lang string, format i18n.Msg, selected func(Problem) bool) (lines []string) {
-	for _, p := range c.Audited {
-		if selected(p) {
-			lines = append(lines, i18n.Sprintf(lang, format, p.Scenario+" "+p.System, p.Why))
-		}
-	}
-	return lines
-}
 
 // CompareAudits judges each cluster of the baseline, failure by failure. A problem that both audits have counts only if it has grown.
 func CompareAudits(base, now *auditrecord.Report) *Comparison {
@@ -124,7 +116,8 @@ func (c *Comparison) judgePairs(before, after []auditedCluster, pairs []int) (go
 	return gone, added
 }
 
-// judgeNewCluster fails the critical findings of a cluster that has no baseline.
+// judgeNewCluster fails the critical findings of a cluster that has no baseline. A scenario's systems are often unsafe on purpose, so with
+// compare --against only its expectations judge them.
 func (c *Comparison) judgeNewCluster(now auditedCluster) {
 	if now.Source.IsRepaired {
 		c.reportRepair(now)
@@ -133,6 +126,10 @@ func (c *Comparison) judgeNewCluster(now auditedCluster) {
 
 	p, n := &clusterPair{Comparison: c, name: now.run(), now: &now}, len(now.Findings)
 	c.clusters = append(c.clusters, p)
+	if now.isOfScenario() && now.Source.Path != "" {
+		return
+	}
+
 	for _, f := range now.Findings {
 		if f.Severity == auditrecord.Critical {
 			why := locate(i18n.Textf("the new cluster has a critical finding: %s", f.Title), f.Places...)
@@ -140,7 +137,7 @@ func (c *Comparison) judgeNewCluster(now auditedCluster) {
 		}
 	}
 
-	// Adding a scenario is an everyday change. A stored audit, though, may only lack its baseline by mistake.
+	// Adding a cluster is an everyday change. A stored audit, though, may only lack its baseline by mistake.
 	reason := notAudited
 	if now.Source.Path != "" && !slices.ContainsFunc(now.Reading.Unread, func(item auditrecord.Item) bool { return !item.Assumed }) {
 		reason = newCluster
@@ -316,7 +313,8 @@ func (p *clusterPair) report(problem Problem, keys []Difference) {
 	if len(keys) == 0 {
 		problem.acceptance = []string{p.name.exemption(problem.Failures[0])}
 	} else if problem.Class == Regression {
-		problem.Why = i18n.Textf("%s (%s)", problem.Why, abridge(slices.Compact(causes), "; "))
+		problem.effect, problem.cause = problem.Why, abridge(slices.Compact(causes), "; ")
+		problem.Why = i18n.Textf("%s (%s)", problem.effect, problem.cause)
 	}
 	p.Audited = append(p.Audited, problem)
 }

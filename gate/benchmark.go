@@ -3,6 +3,7 @@ package gate
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
@@ -12,7 +13,7 @@ import (
 
 // This file lists the figures of each changed cluster before and after. It decides nothing: a row has the class of what was judged.
 
-// Benchmark is the table of one cluster.
+// Benchmark has the figures of one cluster.
 type Benchmark struct {
 	// Scenario and System are the deployment and the broker, if the cluster is not a scenario's.
 	Scenario string   `json:"scenario"`
@@ -22,6 +23,9 @@ type Benchmark struct {
 	Assumed []string `json:"assumed,omitempty"`
 	// Notes say what was not simulated, and on what the rates were measured.
 	Notes []result.Text `json:"notes,omitempty"`
+
+	seeds, cases    int // of the scenario's own runs; a scenario without cases has one
+	isOfNewScenario bool
 }
 
 // The classes that only a Figure has.
@@ -30,7 +34,10 @@ const (
 	figureMoved     Class = "moved"     // beyond the noise, and neither a problem nor its solution
 )
 
-// Figure is one row of a Benchmark.
+// runPrefix begins the situation of a scenario's own runs.
+const runPrefix = "run:"
+
+// Figure is one figure of a Benchmark, before and after.
 type Figure struct {
 	// Situation is healthy or broker-down for a rate, the ID of an audit's failure, or run: and the name of a scenario or case.
 	Situation string      `json:"situation"`
@@ -47,8 +54,8 @@ type Figure struct {
 	CostOf []string    `json:"cost_of,omitempty"`
 	// IsLoadAssumed says of a rate that the files state no load.
 	IsLoadAssumed bool `json:"assumed_load,omitempty"`
-
-	row *Row // of a scenario's runs
+	// Offline counts the partitions or queues that were offline at the new rate, which is then no rate of the whole cluster.
+	Offline int `json:"offline,omitempty"`
 }
 
 // tabulate fills Benchmarks.
@@ -59,7 +66,12 @@ func (c *Comparison) tabulate() {
 			continue
 		}
 
-		b := Benchmark{Scenario: p.name.Scenario, System: p.name.System, Figures: slices.Concat(p.listRates(), p.listRuns(), p.listFailures())}
+		b := Benchmark{Scenario: p.name.Scenario, System: p.name.System, Figures: p.listRates(), isOfNewScenario: p.isOfNewScenario()}
+		for _, s := range p.selectSamples() {
+			b.Figures = append(b.Figures, p.listRunFigures(s)...)
+			b.seeds, b.cases = max(b.seeds, len(s.now.valid())), b.cases+1
+		}
+		b.Figures = append(b.Figures, p.listFailureFigures()...)
 		if len(b.Figures) == 0 {
 			continue
 		}
@@ -73,6 +85,12 @@ func (c *Comparison) tabulate() {
 		}
 		c.Benchmarks = append(c.Benchmarks, b)
 	}
+}
+
+// isOfNewScenario reports whether the baseline has no system of the cluster's scenario.
+func (p *clusterPair) isOfNewScenario() bool {
+	isOlder := func(other *clusterPair) bool { return other.name.Scenario == p.name.Scenario && other.base != nil }
+	return p.now.isOfScenario() && !slices.ContainsFunc(p.clusters, isOlder)
 }
 
 // newFigure returns a row that has moved unless both sides have it and are alike.
@@ -111,6 +129,10 @@ func (p *clusterPair) listRates() (list []Figure) {
 		return nil
 	}
 
+	// Speed that is bought with a new loss or outage is no improvement.
+	isWeakened := slices.ContainsFunc(p.Audited, func(problem Problem) bool {
+		return p.has(problem) && problem.Class == Regression && problem.metric != sustainable
+	})
 	for i, rate := range t.New.States {
 		var before *result.Number
 		if t.Base != nil {
@@ -119,10 +141,11 @@ func (p *clusterPair) listRates() (list []Figure) {
 		isNoise := func(was, is result.Number) bool { return max(was-is, is-was) <= was.Share(rate.Noise) }
 		f := newFigure(auditrecord.States[i], stateLabels[i].Text(), sustainable, before, &rate.Value, isNoise)
 		f.Limit, f.IsLoadAssumed = rate.Limit, slices.Contains(t.New.Assumed, auditrecord.AssumedLoad)
+		f.Offline = rate.Offline
 
 		switch without := p.cost.Without; {
 		case f.Class == figureUnchanged || before == nil:
-		case rate.Value > *before:
+		case rate.Exceeds(t.Base.States[i]) && !isWeakened:
 			f.Class = Improvement
 		case without != nil && rate.Value < without.States[i].Value && !isNoise(without.States[i].Value, rate.Value):
 			f.Class, f.CostOf = Cost, p.cost.Settings
@@ -146,9 +169,13 @@ func selectSide(d result.Downtime, metric string) result.Number {
 	return d.Writes
 }
 
-// measure returns one of runMetrics on each valid seed, as a report measures it.
-func (s sample) measure(metric string) series {
+// measure returns the mean of one of runMetrics over the valid seeds, as a report measures it; nil if none has it.
+func (s sample) measure(metric string) *result.Number {
 	all := seriesOf(s.valid(), metric, "")
+	if len(all.values) == 0 {
+		return nil
+	}
+
 	for _, chosen := range s.results {
 		for _, r := range chosen.WithOtherSeeds() {
 			if i := slices.Index(all.seeds, r.Seed); i >= 0 && figureOf(metric).kind == outage {
@@ -156,44 +183,55 @@ func (s sample) measure(metric string) series {
 			}
 		}
 	}
-	return all
+	return new(all.mean())
 }
 
-// listRuns returns the loss and the downtime in the scenario's own runs, and any other figure of theirs that has clearly moved.
-func (p *clusterPair) listRuns() (list []Figure) {
-	clear := slices.Concat(p.shown(Regression, false), p.shown(Waived, false), p.shown(Improvement, false), p.shown(Cost, false))
-	for _, s := range p.samples {
-		first := s.base.results[0]
-		if p.findFamily(first.Scenario) != p.now.Record.Scenario || first.System != p.name.System {
+// selectSamples returns the runs of the cluster's scenario or its cases, apart from those that are invalid now.
+func (p *clusterPair) selectSamples() []pair {
+	return slices.DeleteFunc(slices.Clone(p.samples), func(s pair) bool {
+		first := s.now.results[0]
+		return p.findFamily(first.Scenario) != p.now.Record.Scenario || first.System != p.name.System || s.now.invalid()
+	})
+}
+
+// labelRun names the runs of a scenario or of a case.
+func (c *Comparison) labelRun(scenario string) i18n.Text {
+	if parent := c.parents[scenario]; parent != "" {
+		return i18n.Textf("case %s", strings.TrimPrefix(scenario, parent+"."))
+	}
+	return i18n.Textf("scenario %s", scenario)
+}
+
+// listRunFigures returns the loss and the downtime in some runs of the scenario, and any other figure of theirs that has clearly moved.
+func (p *clusterPair) listRunFigures(s pair) (list []Figure) {
+	first := s.now.results[0]
+	situation, label := runPrefix+first.Scenario, p.labelRun(first.Scenario)
+	moved := slices.Concat(p.shown(Regression, false), p.shown(Waived, false), p.shown(Improvement, false), p.shown(Cost, false))
+	for i := range p.Rows {
+		r := &p.Rows[i]
+		if r.Scenario != first.Scenario || r.System != first.System {
 			continue
 		}
 
-		situation, label := "run:"+first.Scenario, i18n.Textf("scenario %s", first.Scenario)
-		var own []Figure
-		for i := range p.Rows {
-			r := &p.Rows[i]
-			isClear := slices.ContainsFunc(clear, func(o Row) bool { return r.sameSystem(o) && o.Metric == r.Metric })
-			isMain := slices.Contains(runMetrics, r.Metric) && r.Class != Within
-			if r.Scenario == first.Scenario && r.System == first.System && (isClear || isMain) {
-				r.tabulated = true
-				own = append(own, Figure{Situation: situation, Label: label, Metric: r.Metric, Base: &r.Base, New: &r.New, Percent: r.Percent, Class: r.Class, row: r})
-			}
+		r.tabulated = slices.Contains(runMetrics, r.Metric) && r.Class != Within
+		if r.tabulated || slices.ContainsFunc(moved, func(o Row) bool { return r.sameSystem(o) && o.Metric == r.Metric }) {
+			list = append(list, Figure{Situation: situation, Label: label, Metric: r.Metric, Base: &r.Base, New: &r.New, Percent: r.Percent, Class: r.Class})
 		}
+	}
 
-		for _, metric := range runMetrics {
-			was, is := s.base.measure(metric), s.now.measure(metric)
-			if len(was.values) > 0 && len(is.values) > 0 && !slices.ContainsFunc(own, func(f Figure) bool { return f.Metric == metric }) {
-				own = append(own, newFigure(situation, label, metric, new(was.mean()), new(is.mean()), chooseNoise(metric)))
-			}
+	for _, metric := range runMetrics {
+		was, is := s.base.measure(metric), s.now.measure(metric)
+		if is != nil && !slices.ContainsFunc(list, func(f Figure) bool { return f.Metric == metric }) {
+			list = append(list, newFigure(situation, label, metric, was, is, chooseNoise(metric)))
 		}
-		list = append(list, own...)
 	}
 	return list
 }
 
-// listFailures returns the loss and the downtime in the audit's main failures, and in any other that shows a problem.
-func (p *clusterPair) listFailures() (list []Figure) {
-	if p.hasEqualAudits() {
+// listFailureFigures returns the loss and the downtime in the audit's main failures, and in any other that shows a problem.
+// A new system of a scenario has none, because its audit is not judged.
+func (p *clusterPair) listFailureFigures() (list []Figure) {
+	if p.hasEqualAudits() || (p.base == nil && p.now.isOfScenario()) {
 		return nil
 	}
 
@@ -203,13 +241,19 @@ func (p *clusterPair) listFailures() (list []Figure) {
 	}
 
 	for _, e := range events {
+		var own []Figure
+		var isHarmful, isJudged bool
 		for _, metric := range runMetrics {
 			f := newFigure(e.ID, e.Text, metric, p.base.measure(e.ID, metric), p.now.measure(e.ID, metric), chooseNoise(metric))
-			isHarmless := (f.Base == nil || f.New == nil) && *cmp.Or(f.Base, f.New, new(result.Number)) == 0
 			p.classify(&f)
-			if !isHarmless && (slices.Contains(auditrecord.MainFailures, e.ID) || (f.Class != figureMoved && f.Class != figureUnchanged)) {
-				list = append(list, f)
-			}
+			own = append(own, f)
+			isHarmful = isHarmful || *cmp.Or(f.Base, f.New, new(result.Number)) != 0
+			isJudged = isJudged || (f.Class != figureMoved && f.Class != figureUnchanged)
+		}
+
+		isOnBothSides := own[0].Base != nil && own[0].New != nil
+		if (isOnBothSides || isHarmful) && (isJudged || slices.Contains(auditrecord.MainFailures, e.ID)) {
+			list = append(list, own...)
 		}
 	}
 	return list

@@ -5,6 +5,7 @@
 // by more than its budget and the noise between seeds (noise.go). So does a new kind of objection (objections.go).
 // What the runs cannot decide is named (unjudged.go). Two audits are compared failure by failure, and by the failures that they tolerate (audits.go).
 // For compare --against, it also judges sustainable rates (throughput.go), and lists the figures of both sides (benchmark.go).
+// A comparison is written for a terminal (render.go) or for a reviewer (markdown.go).
 //
 // It may import internal/auditrecord and report, and what stands below those in the tree of docs/architecture.md. So a program
 // that compares results does not link the importer.
@@ -152,7 +153,8 @@ type Comparison struct {
 
 	changes  []changedScenario
 	worsened []*worsening
-	// samples and clusters are what was compared, from which Benchmarks follow. A cluster that has lost a file is not among them.
+	// samples and clusters are what was compared, from which Benchmarks follow. A new one has no base, and a cluster that has lost a file
+	// is not among them.
 	samples  []pair
 	clusters []*clusterPair
 	// formerLines has, for a line of Accepted, the one that earlier releases printed in its place.
@@ -174,6 +176,11 @@ func Compare(base, now *result.File, budgets []Budget, changed bool) *Comparison
 	for _, b := range base.Results {
 		if k := systemOf(b); before[k][0] == b && after[k] != nil {
 			c.judge(pair{sampleOf(before[k]), sampleOf(after[k])}, budgets, ownDifferences(base, now, b, after[k][0]))
+		}
+	}
+	for _, n := range now.Results {
+		if k := systemOf(n); after[k][0] == n && before[k] == nil {
+			c.samples = append(c.samples, pair{now: sampleOf(after[k])})
 		}
 	}
 	c.conclude(c.regressed(), "regression")

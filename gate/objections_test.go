@@ -64,7 +64,7 @@ func TestANewObjectionHasItsSeedAndCanBeAccepted(t *testing.T) {
 	c := Compare(objectOn(0, "", 0), objectOn(3, "stuck", 0), Budgets(result.Int(5), nil), false)
 	require.Equal(t, "regression", c.Verdict)
 	require.Equal(t, []string{"crash kafka: the cluster does not fully recover: 0 of 10 seeds -> 3 of 10 seeds"}, c.Problems("en"))
-	require.Contains(t, c.notes("en", nil), "crash kafka seed 49: its words")
+	require.Contains(t, text(t, c), "· crash kafka seed 49: its words\n")
 
 	c.Enforce(c.acceptances(), true)
 	require.Equal(t, "ok", c.Verdict)

@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -24,7 +23,8 @@ func (c *Comparison) Write(w io.Writer, format, lang string, all bool) error {
 		e.SetEscapeHTML(false)
 		return e.Encode(c)
 	case "markdown":
-		return c.markdown(w, lang, all)
+		_, err := io.WriteString(w, c.Markdown(lang, all, SummaryLimit))
+		return err
 	}
 	return c.table(w, lang, all)
 }
@@ -38,7 +38,7 @@ func (c *Comparison) headline() i18n.Text {
 		}
 	}
 	worse, better, changed := len(c.shown(Regression, false)), len(c.shown(Improvement, false)), len(c.changes)
-	problems, gains := len(c.wordProblems("en", colon, Problem.fails)), len(c.wordProblems("en", colon, Problem.isGain))
+	problems, gains := len(c.listProblems("%s", Problem.fails)), len(c.listProblems("%s", Problem.isGain))
 	add(problems, i18n.Pluralf(problems, "%d new problem", "%d new problems", problems))
 	add(worse, i18n.Pluralf(worse, "%d figure is worse", "%d figures are worse", worse))
 	add(len(c.Failed), i18n.Pluralf(len(c.Failed), "%d worse verdict", "%d worse verdicts", len(c.Failed)))
@@ -117,17 +117,14 @@ func (c *Comparison) wordChanges(lang string, all bool) (out []string) {
 	return out
 }
 
-// engines says what it means that another build of mqsim made the baseline; "" if the same build did.
-func (c *Comparison) engines(lang string) string {
+// engines says what it means that another build of mqsim made the baseline.
+func (c *Comparison) engines() i18n.Text {
 	name := func(engine string) i18n.Text { return cmp.Or(i18n.Raw(engine), i18n.T("not recorded")) }
-	switch {
-	case c.BaseEngine == c.NewEngine:
-		return ""
-	case c.Same == c.Runs && c.Runs > 0:
-		return i18n.Sprintf(lang, "the two files come from different builds of mqsim (engine %s and %s), but all runs have "+
+	if c.Same == c.Runs && c.Runs > 0 {
+		return i18n.Textf("the two files come from different builds of mqsim (engine %s and %s), but all runs have "+
 			"identical events", name(c.BaseEngine), name(c.NewEngine))
 	}
-	return i18n.Sprintf(lang, "the two files come from different builds of mqsim (engine %s and %s), which may explain a "+
+	return i18n.Textf("the two files come from different builds of mqsim (engine %s and %s), which may explain a "+
 		"difference; regenerate the baseline with the new build to see only the effect of your change", name(c.BaseEngine), name(c.NewEngine))
 }
 
@@ -139,66 +136,80 @@ func (c *Comparison) Problems(lang string) (out []string) {
 	return out
 }
 
-// runLines labels each run with a format.
-func runLines(lang string, format i18n.Msg, runs []Run) (out []string) {
-	for _, r := range runs {
-		out = append(out, i18n.Sprintf(lang, format, r.text()))
-	}
-	return out
+// Warnings name the changes that may be harmful although they do not fail the comparison, a line each, in the language en or zh.
+func (c *Comparison) Warnings(lang string) []string {
+	return wordLines(wordDoubts(c.notJudged(warning)), lang)
 }
 
-// listMentions returns a line for each run, figure and problem that is worth knowing, and does not fail the comparison.
-func (c *Comparison) listMentions(lang string) []string {
-	if c.Verdict == "different" {
-		return nil
-	}
-
-	lines := runLines(lang, "new: %s", c.Added)
-	for _, r := range c.listed(Waived, false) {
-		lines = append(lines, i18n.Sprintf(lang, "accepted: %s", r.text()))
-	}
-	return slices.Concat(lines, runLines(lang, "accepted: %s", c.Accepted),
-		c.wordProblems(lang, "accepted: %s: %s", func(p Problem) bool { return p.Accepted }), c.doubtLines(lang, remark))
-}
-
-// listFailures returns a line for each run and problem that fails the comparison.
-func (c *Comparison) listFailures(lang string) (lines []string) {
-	for _, a := range c.annotateFailures(lang) {
-		lines = append(lines, a.Text)
+func wordLines(reasons []reason, lang string) (lines []string) {
+	for _, r := range reasons {
+		lines = append(lines, r.line.In(lang))
 	}
 	return lines
 }
 
-// Warnings name the changes that may be harmful although they do not fail the comparison, a line each, in the language en or zh.
-func (c *Comparison) Warnings(lang string) []string { return c.doubtLines(lang, warning) }
-
-func (c *Comparison) doubtLines(lang string, w weight) (out []string) {
-	for _, n := range c.notJudged(w) {
-		out = append(out, n.text().In(lang))
-	}
-	return out
+// note is a line that does not decide the verdict. Markdown folds those that are only its background.
+type note struct {
+	text         i18n.Text
+	isBackground bool
 }
 
-// notes say what the verdict rests on, and offer some lines for the file of --accept.
-func (c *Comparison) notes(lang string, acceptances []string) []string {
-	out := c.listMentions(lang)
+// listMentions returns a note for each run, figure and problem that is worth knowing, and does not fail the comparison.
+func (c *Comparison) listMentions() (notes []note) {
+	if c.Verdict == "different" {
+		return nil
+	}
+
+	for _, r := range c.Added {
+		isTabulated := func(b Benchmark) bool { return b.isOfNewScenario && b.Scenario == c.findFamily(r.Scenario) }
+		if !slices.ContainsFunc(c.Benchmarks, isTabulated) {
+			notes = append(notes, note{text: i18n.Textf("new: %s", r.text())})
+		}
+	}
+	for _, r := range c.listed(Waived, false) {
+		notes = append(notes, note{text: i18n.Textf(acceptedLabel, r.text())})
+	}
+	for _, r := range c.Accepted {
+		notes = append(notes, note{text: i18n.Textf(acceptedLabel, r.text())})
+	}
+	for _, r := range c.listProblems(acceptedLabel, func(p Problem) bool { return p.Accepted }) {
+		notes = append(notes, note{text: r.line})
+	}
+	for _, n := range c.notJudged(remark) {
+		notes = append(notes, note{text: n.text(), isBackground: !n.Accepted})
+	}
+	return notes
+}
+
+// listNotes says what the verdict rests on, and offers some lines for the file of --accept.
+func (c *Comparison) listNotes(acceptances []string) []note {
+	notes := c.listMentions()
 	for _, r := range c.shown(Regression, false) {
 		if r.Example != (Run{}) {
-			out = append(out, r.Example.text().In(lang))
+			notes = append(notes, note{text: r.Example.text()})
 		}
 	}
 	if c.Behind != "" {
-		out = append(out, i18n.Sprintf(lang, "this branch is behind %s, so the later changes there count as reverted; "+
-			"to compare with the merge base, use: --against %[1]s...", c.Behind))
+		notes = append(notes, note{text: i18n.Textf("this branch is behind %s, so the later changes there count as reverted; "+
+			"to compare with the merge base, use: --against %[1]s...", c.Behind)})
 	}
 	for _, line := range acceptances {
-		out = append(out, i18n.Sprintf(lang, "if that is intended, add this line to mqsim-accepted.txt (--accept): %s", line))
+		notes = append(notes, note{text: i18n.Textf("if that is intended, add this line to mqsim-accepted.txt (--accept): %s", line)})
 	}
-	if text := c.engines(lang); text != "" {
-		out = append(out, text)
+	if c.BaseEngine != c.NewEngine {
+		notes = append(notes, note{text: c.engines()})
 	}
+
+	for _, text := range slices.Concat(c.wordCaveats(), c.wordExtent()) {
+		notes = append(notes, note{text: text, isBackground: true})
+	}
+	return notes
+}
+
+// wordCaveats says which figures to trust less.
+func (c *Comparison) wordCaveats() (out []i18n.Text) {
 	if slices.ContainsFunc(c.shown(Regression, false), func(r Row) bool { return strings.HasSuffix(r.Metric, "p99") }) {
-		out = append(out, i18n.Sprintf(lang, "a simulated p99 is a lower bound, so trust its change more than its value"))
+		out = append(out, i18n.T("a simulated p99 is a lower bound, so trust its change more than its value"))
 	}
 	var single []string
 	for _, s := range c.Samples {
@@ -211,14 +222,14 @@ func (c *Comparison) notes(lang string, acceptances []string) []string {
 		if len(single) > 3 {
 			where = i18n.Textf("%s and %d more", strings.Join(single[:2], ", "), len(single)-2)
 		}
-		out = append(out, i18n.Sprintf(lang, "the noise could not be estimated for %s, because a file has only one seed, so a difference "+
+		out = append(out, i18n.Textf("the noise could not be estimated for %s, because a file has only one seed, so a difference "+
 			"may be chance; write both files with: mqsim run ... --other-seeds 9 -f baseline", where))
 	}
-	return append(out, c.wordExtent(lang)...)
+	return out
 }
 
 // wordExtent counts what was compared, and what needed no comparison.
-func (c *Comparison) wordExtent(lang string) (out []string) {
+func (c *Comparison) wordExtent() (out []i18n.Text) {
 	var audited, unaudited, same int
 	for _, p := range c.clusters {
 		switch {
@@ -234,22 +245,22 @@ func (c *Comparison) wordExtent(lang string) (out []string) {
 
 	if n := audited; n > 0 {
 		out = append(out, i18n.Pluralf(n, "the audits of %d cluster were compared; problems that both have do not count",
-			"the audits of %d clusters were compared; problems that both have do not count", n).In(lang))
+			"the audits of %d clusters were compared; problems that both have do not count", n))
 	}
 	if n := unaudited; n > 0 {
 		out = append(out, i18n.Pluralf(n, "%d cluster was not audited, because no setting that decides its failures has changed",
-			"%d clusters were not audited, because no setting that decides their failures has changed", n).In(lang))
+			"%d clusters were not audited, because no setting that decides their failures has changed", n))
 	}
 	if n := same; n > 0 {
 		out = append(out, i18n.Pluralf(n, "in %d cluster, nothing that is simulated has changed",
-			"in %d clusters, nothing that is simulated has changed", n).In(lang))
+			"in %d clusters, nothing that is simulated has changed", n))
 	}
 	if n := c.equalRuns; n > 0 {
 		out = append(out, i18n.Pluralf(n, "%d run of an unchanged scenario was checked against its expectations",
-			"%d runs of unchanged scenarios were checked against their expectations", n).In(lang))
+			"%d runs of unchanged scenarios were checked against their expectations", n))
 	}
-	if c.Runs > 0 || c.Clusters+len(c.Audited) == 0 {
-		out = append(out, c.basis().In(lang))
+	if c.Runs > 0 || c.Clusters+len(c.Audited)+len(c.Benchmarks) == 0 {
+		out = append(out, c.basis())
 	}
 	return out
 }
@@ -281,7 +292,10 @@ func (c *Comparison) table(w io.Writer, lang string, all bool) error {
 		}
 	}
 	rows := func(sign string, class Class) {
-		for _, r := range c.listed(class, all) {
+		for _, r := range c.shown(class, all) {
+			if r.tabulated && class != Regression && !all { // each reason for a failure has its line
+				continue
+			}
 			text := r.text()
 			if class == Cost {
 				text = i18n.Textf("cost of redundancy: %s", text)
@@ -292,85 +306,33 @@ func (c *Comparison) table(w io.Writer, lang string, all bool) error {
 		}
 	}
 	b.WriteString(i18n.Sprintf(lang, colon, verdicts[c.outcome()], c.headline()) + "\n")
-	failed := c.listFailures(lang)
-	list("✗", failed...)
+	list("✗", wordLines(c.listFailures(), lang)...)
 	rows("✗", Regression)
 	list("?", c.Warnings(lang)...)
 	rows("·", Within)
-	list("✓", c.wordProblems(lang, solved, Problem.isGain)...)
+	list("✓", wordLines(c.listProblems(solved, Problem.isGain), lang)...)
 	rows("✓", Improvement)
 	rows("·", Cost)
-	for i := range c.Benchmarks {
-		c.Benchmarks[i].writeText(&b, lang, all)
+	list("·", c.wordChanges(lang, all)...)
+
+	for _, s := range c.listSections(all) {
+		s.writeText(&b, lang)
 	}
-	if len(c.Benchmarks) > 0 {
+	notes := c.listNotes(c.acceptances())
+	if len(c.Benchmarks) > 0 && len(notes) > 0 {
 		b.WriteString("\n")
 	}
-	list("·", slices.Concat(c.wordChanges(lang, all), c.notes(lang, c.acceptances()))...)
+	for _, n := range notes {
+		list("·", n.text.In(lang))
+	}
 	_, err := io.WriteString(w, b.String())
 	return err
 }
 
-const solved i18n.Msg = "solved: %s: %s"
-
-const columns i18n.Msg = "| | scenario | system | figure | baseline | new | change | budget |"
-
-func (c *Comparison) markdown(w io.Writer, lang string, all bool) error {
-	var b strings.Builder
-	sign := map[string]string{"ok": "✅", "regression": "❌", "different": "❌", "incomparable": "⚠️", "incomplete": "⚠️"}[c.Verdict]
-	if c.Verdict == "ok" && len(c.notJudged(warning)) > 0 {
-		sign = "⚠️"
-	}
-	b.WriteString("### " + sign + " " + i18n.Sprintf(lang, colon, "mqsim compare", verdicts[c.outcome()]) + "\n\n")
-	headline := []rune(i18n.Sprintf(lang, "%s.", c.headline()))
-	b.WriteString(strings.ToUpper(string(headline[:1])) + string(headline[1:]) + "\n\n")
-	list := func(sign string, lines []string) {
-		for _, text := range lines {
-			b.WriteString("- " + sign + layout.Escape(text) + "\n")
-		}
-	}
-	failed := c.listFailures(lang)
-	list("❌ ", failed)
-	if rows := slices.Concat(c.listed(Regression, all), c.listed(Within, all), c.listed(Improvement, all), c.listed(Cost, all)); len(rows) > 0 {
-		if len(failed) > 0 {
-			b.WriteString("\n")
-		}
-		if err := rowTable(rows, lang).Markdown(&b); err != nil {
-			return err
-		}
-		b.WriteString("\n")
-	}
-	list("⚠️ ", c.Warnings(lang))
-	list("✅ ", c.wordProblems(lang, solved, Problem.isGain))
-	for i := range c.Benchmarks {
-		c.Benchmarks[i].writeMarkdown(&b, lang)
-	}
-	if lines := c.acceptances(); len(lines) > 0 {
-		offer := i18n.Textf("If that is intended, add this to %s:", layout.Code("mqsim-accepted.txt"))
-		b.WriteString("\n" + offer.In(lang) + "\n\n    " + strings.Join(lines, "\n    ") + "\n\n") // no line can end an indented block
-	} else if len(c.Benchmarks) > 0 {
-		b.WriteString("\n")
-	}
-	list("", slices.Concat(c.wordChanges(lang, all), c.notes(lang, nil)))
-	_, err := io.WriteString(w, b.String())
-	return err
-}
-
-func rowTable(rows []Row, lang string) *layout.Table {
-	t := &layout.Table{}
-	for i, title := range strings.Split(strings.Trim(columns.In(lang), "|"), "|") {
-		t.Columns = append(t.Columns, layout.Column{Title: strings.TrimSpace(title), Right: i > 3})
-	}
-	for _, r := range rows {
-		was, is := r.values()
-		if r.Class == Cost {
-			r.Budget = i18n.Sprintf(lang, "cost of redundancy")
-		}
-		t.Rows = append(t.Rows, layout.Row(map[Class]string{Regression: "❌", Within: "·", Cost: "·", Improvement: "✅"}[r.Class], layout.Escape(r.Scenario),
-			layout.Escape(r.System), layout.Escape(r.name().In(lang)), was.In(lang), is.In(lang), cmp.Or(r.change(), "-"), r.Budget))
-	}
-	return t
-}
+const (
+	solved        i18n.Msg = "solved: %s"
+	acceptedLabel i18n.Msg = "accepted: %s"
+)
 
 // WhyIncomparable says why two files cannot be compared at all. It is the zero Text if they can.
 func WhyIncomparable(base, now *result.File) result.Text {

@@ -14,6 +14,7 @@ jobs:
     if: github.event_name == 'pull_request'
     runs-on: ubuntu-latest
     permissions: {contents: read, pull-requests: write}
+    concurrency: {group: "mqsim-${{ github.ref }}", cancel-in-progress: true}  # so the job of an earlier push cannot comment last
     steps:
       - uses: actions/checkout@v7
         with: {fetch-depth: 2}  # the merge commit, and its first parent: the target branch as it was merged
@@ -27,11 +28,23 @@ jobs:
       - run: |
           # shellcheck disable=SC2086
           mqsim compare --against HEAD^1 $MQSIM_FILES -q \
-            --out markdown="$GITHUB_STEP_SUMMARY" --out verdict-markdown="$RUNNER_TEMP/comment.md"
+            --out markdown="$GITHUB_STEP_SUMMARY" --out verdict-markdown="$RUNNER_TEMP/verdict.md"
+      # After a failed build, an error in the files or a timeout there is no verdict, and the comment must not keep that of an earlier push.
+      - if: always()
+        env: {COMMIT: "${{ github.event.pull_request.head.sha }}"}
+        run: |
+          cd "$RUNNER_TEMP"
+          if [ -s verdict.md ]; then
+            cp verdict.md comment.md
+          else
+            printf '### ❌ mqsim compare: NO VERDICT\n\nThe job ended before it could judge this change. Its log says why.\n' |
+              tee -a "$GITHUB_STEP_SUMMARY" >comment.md
+          fi
+          printf '\nFor commit %s. [Summary and log](%s)\n' "$COMMIT" "$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/actions/runs/$GITHUB_RUN_ID" >>comment.md
       # Remove this step, and pull-requests: write, if the summary is enough. The token of a fork cannot comment.
-      - if: ${{ !cancelled() && github.event.pull_request.head.repo.full_name == github.repository }}
+      - if: always() && github.event.pull_request.head.repo.full_name == github.repository
         uses: marocchino/sticky-pull-request-comment@v3
-        with: {header: mqsim, path: "${{ runner.temp }}/comment.md", ignore_empty: true}
+        with: {header: mqsim, path: "${{ runner.temp }}/comment.md"}
 
   # It is a job of its own so that no pull request runs with the right to push. Pull requests also share its cache.
   history:

@@ -93,11 +93,22 @@ func (t *Table) layOut(lang string, st style) *layout.Table {
 	return grid
 }
 
+// maxDigits is how many digits a figure gets at most, to tell it from its former value.
+const maxDigits = 5
+
 // word returns the text of a cell. It can break only before the former value and within the note.
 func (f Figure) word(unit result.Unit, lang string, st style) string {
-	text := layout.Keep(st.signs[f.Mark] + wordValue(f.Value, unit).In(lang))
+	digits := 2
+	if unit == result.UnitRate {
+		digits = 3
+	}
+	for digits < maxDigits && f.Was != nil && wordValue(f.Was, unit, digits) == wordValue(f.Value, unit, digits) {
+		digits++
+	}
+
+	text := layout.Keep(st.signs[f.Mark] + wordValue(f.Value, unit, digits).In(lang))
 	if f.Was != nil {
-		text = cmp.Or(text, "-") + " " + layout.Keep(i18n.Sprintf(lang, "(was %s)", wordValue(f.Was, unit)))
+		text = cmp.Or(text, "-") + " " + layout.Keep(i18n.Sprintf(lang, "(was %s)", wordValue(f.Was, unit, digits)))
 	}
 	if text != "" && !f.Note.IsZero() {
 		text += "\n"
@@ -105,14 +116,12 @@ func (f Figure) word(unit result.Unit, lang string, st style) string {
 	return text + st.escape(f.Note.In(lang))
 }
 
-func wordValue(value *result.Number, unit result.Unit) i18n.Text {
+func wordValue(value *result.Number, unit result.Unit, digits int) i18n.Text {
 	switch {
 	case value == nil:
 		return i18n.Text{}
 	case value.IsNever():
 		return i18n.T("until repair")
-	case unit == result.UnitRate:
-		return Quantity(*value, unit, 3)
 	}
-	return Quantity(*value, unit, 2)
+	return Quantity(*value, unit, digits)
 }

@@ -30,7 +30,7 @@ func TestShownReportOfAPullRequest(t *testing.T) {
 
 	code, out := runInProcess("compare -q --against HEAD .")
 	require.Equal(t, codeFail, code, out)
-	require.Regexp(t, `(?s)✗ +healthy +sustainable throughput .* limit: CPU of broker.*✗ .* lost messages +0 `, out)
+	require.Regexp(t, `(?s)kafka +✗ \S+/s \(was .*a broker crashes +✗ \d+ \(was 0\).*CPU of broker`, out)
 	requireShown(t, picture, regexp.MustCompile(`(?s)(.*)`), drawTerminal(out))
 }
 
@@ -45,7 +45,7 @@ func drawTerminal(report string) string {
 		line = strings.TrimSuffix(line, "\n")
 		colour, parts := colours["ink"], []string{line}
 		switch text := strings.TrimSpace(line); {
-		case strings.HasPrefix(text, "✗"), strings.HasPrefix(text, "REGRESSION"):
+		case strings.Contains(text, "✗"), strings.HasPrefix(text, "REGRESSION"):
 			colour = colours["mark"]
 		case strings.HasPrefix(text, "·"), strings.HasPrefix(text, "─"):
 			colour = colours["mute"]

@@ -35,7 +35,7 @@ func TestFewerCPUsFailUntilTheyAreAccepted(t *testing.T) {
 	code, out := runInAction("compare -q --against HEAD . --out json=c.json --out verdict-markdown=c.md")
 	require.Equal(t, codeFail, code, out)
 	require.Contains(t, out, "::error file=compose.yml,line=8,")
-	require.Regexp(t, `✗ +healthy +sustainable throughput +\S+/s +\S+/s +-[45]\d % +limit: CPU of n1; assumed load\n(.*\n)*.*rest on guesses`, out)
+	require.Regexp(t, `rabbitmq +✗ \S+/s \(was \S+/s\) .*\n.*assumed load.*\n.*CPU of n1 \(healthy\).*rates rest`, out)
 
 	var c gate.Comparison
 	data, _ := os.ReadFile("c.json")
@@ -47,12 +47,12 @@ func TestFewerCPUsFailUntilTheyAreAccepted(t *testing.T) {
 	require.NotContains(t, c.Benchmarks[0].Assumed, "cpu.cores")
 
 	data, _ = os.ReadFile("c.md")
-	require.Regexp(t, `\| ❌ +\| healthy .*limit: CPU of n1(.*\n)+<details>(.*\n)+    ./compose.yml rabbitmq.cpu=0.01\n`, string(data))
+	require.Regexp(t, `(?s)falls by [45]\d %.*compose.yml:\d.*\| rabbitmq \| ❌ .*    ./compose.yml rabbitmq.cpu=0.01\n.*<details>.*CPU of n1.*\(assumed\)`, string(data))
 
 	files{"c.json": "", "c.md": ""}.Write(t, ".")
-	requireGate(t, "HEAD . --budget sustainable_throughput=70% --lang zh", codeOK, `可持续吞吐量.*-[45]\d %`)
+	requireGate(t, "HEAD . --budget sustainable_throughput=70% --lang zh", codeOK, `可持续吞吐量.*\n.*\n +rabbitmq +\S+/s +（原为 \S+/s）`)
 	require.Equal(t, "./compose.yml rabbitmq.cpu=0.01\n", acceptPrinted(t, out))
-	requireGate(t, "HEAD .", codeOK, `healthy .* accepted; limit`)
+	requireGate(t, "HEAD .", codeOK, `rabbitmq +\S+/s \(was \S+/s\).*\n +accepted`)
 }
 
 func TestClustersOfOneNameHaveTheirOwnRates(t *testing.T) {
@@ -69,7 +69,7 @@ func TestHardwareThatCannotBeJudgedIsNamed(t *testing.T) {
 	const cluster = "apiVersion: rabbitmq.com/v1beta1\nkind: RabbitmqCluster\nmetadata: {name: bus}\nspec:\n  image: rabbitmq:4.1\n" +
 		"  resources: {requests: {cpu: 200m}, limits: {cpu: 8}}\n  persistence: {storageClassName: ssd, storage: 10Gi}\n"
 	for key, oldNew := range map[string][]string{
-		"requests 200m -> 300m": {"200m", "300m"}, "disk.class ssd -> hdd": {"ssd", "hdd"}, "disk.size 10GiB -> 20GiB": {"10Gi", "20Gi"},
+		"requests 200m -> 300m": {"200m", "300m"}, "disk.class ssd -> hdd": {"ssd", "hdd"}, "disk.size 10GiB -> 5GiB": {"10Gi", "5Gi"},
 		`cpu 8 -> \(not set\)`: {", limits: {cpu: 8}", ""},
 	} {
 		t.Run(key, func(t *testing.T) {
@@ -81,6 +81,10 @@ func TestHardwareThatCannotBeJudgedIsNamed(t *testing.T) {
 			require.NotContains(t, out, "sustainable throughput", "the simulated hardware is the same")
 		})
 	}
+
+	t.Chdir(filetree.NewRepository(t, files{"bus.yaml": cluster}))
+	files{"bus.yaml": cluster}.Replacing("10Gi", "20Gi").Write(t, ".")
+	requireGate(t, "HEAD .", codeOK, `^OK: no regression found\n.*rabbitmq.disk.size 10GiB -> 20GiB`)
 }
 
 func TestALoadThatIsNoLongerCarriedAlwaysFails(t *testing.T) {
@@ -103,7 +107,7 @@ func TestAWideBudgetDoesNotFoldARow(t *testing.T) {
 
 	start.Replacing("5s", "30s").Write(t, ".")
 	_, out := runInProcess("compare -q --against HEAD . --budget write_downtime=1000%")
-	require.Regexp(t, `\n +scenario pay +write downtime +\S+ s +3\d\S* s `, out)
+	require.Regexp(t, `\n +kafka +0 +3\d s \(was \S+ s\) `, out)
 }
 
 // A flush of each message ends the loss of a single broker that loses power, and is slow on this disk.
@@ -115,7 +119,7 @@ func TestAFixCostsOnlyItsOwnFall(t *testing.T) {
 	t.Chdir(filetree.NewRepository(t, files{"pay.yaml": start}))
 
 	files{"pay.yaml": start}.Replacing(fix...).Write(t, ".")
-	requireGate(t, args, codeOK, `healthy .* -\d+ % +the cost of flush.messages;`)
+	requireGate(t, args, codeOK, `kafka .*/s \(was \S+/s\).*\n +the cost of flush.messages`)
 
 	files{"pay.yaml": start}.Replacing(append(fix, "2MB", "1MB")...).Write(t, ".")
 	out := requireGate(t, args, codeFail, `apart from the cost of flush.messages, the sustainable throughput falls by [45]\d %`)
@@ -128,32 +132,21 @@ func TestAHarmlessEditRaisesNoAlertInTheHistory(t *testing.T) {
 	const scenario = "name: pay\nseed: 1\nduration: 30s\ndisk: {bandwidth: 1MB}\nworkload: {partitionsPerTopic: 6, producerRate: 10, messageSize: 10kB}\n" +
 		"systems: {kafka: {version: '4.1', producer: {acks: 1, linger.ms: 5}}}\nfaults: [{at: 5s, duration: 15s, action: power-loss, selector: primary}]\n"
 	t.Chdir(filetree.NewRepository(t, nil))
-	record := func(format string) map[string]float64 {
-		var entries []struct {
-			Name  string
-			Value float64
-		}
-		require.NoError(t, json.Unmarshal([]byte(requireGate(t, "HEAD . -f "+format, codeOK, "")), &entries))
-
-		values := map[string]float64{}
-		for _, e := range entries {
-			values[e.Name] = e.Value
-		}
-		return values
-	}
 
 	for format, threshold := range map[string]float64{"capacity-benchmark-action": 1.5, "benchmark-action": 2} {
 		files{"pay.yaml": scenario}.Write(t, ".")
 		filetree.CommitAll(t, ".")
-		before := record(format)
+		before := readHistory(t, "-f "+format)
 		files{"pay.yaml": scenario}.Replacing("seed: 1", "seed: 77", "linger.ms: 5", "linger.ms: 6").Write(t, ".")
 		filetree.CommitAll(t, ".")
-		after := record(format)
+		after := readHistory(t, "-f "+format)
 
 		require.Contains(t, before, map[string]string{"capacity-benchmark-action": "./pay.yaml kafka / broker-down / sustainable_throughput",
 			"benchmark-action": "./pay.yaml kafka / run:pay / write_downtime"}[format])
 		for name, was := range before {
-			require.Less(t, max(was/after[name], after[name]/was), threshold, name)
+			if was != after[name] { // the action takes two zeros as equal
+				require.Less(t, max(was/after[name], after[name]/was), threshold, name)
+			}
 		}
 	}
 }

@@ -46,7 +46,8 @@ var tutorialClaims = []tutorialClaim{
 	{prints: []string{`kafka 0 0 20/s writes 2\d\b`, `request.timeout.ms=10000 in the`, `EXPECTATIONS 1 met`}}, // the partition lasts 20 s
 	{prints: []string{`isolated crash`, `Lost nothing`, `: mqsim run \S+ --case [^:]+$`}, excerpt: `(?s)(.*)`},
 	{prints: []string{`^REGRESSION`, `problems == 0 was \d+`, `producer.acks all -> 1`,
-		`scenario orders\.(isolated)? lost messages 0 \d+`, `if a broker crashes, messages are lost`}},
+		`kafka ✗ \d+ \(was 0\)`, `case isolated ✗ \d+ \(was 0\)`, `if a broker crashes, messages are lost`}},
+	{prints: []string{`^OK`, `judged by its expectations alone`}, excerpt: `(?s)\n\n(  brokers\n.*?(?:alone\.|判定。)\n)`},
 }
 
 // Both tutorials have the same commands, exit codes and edits, so TestTutorialWorks follows only the English one.
@@ -102,8 +103,14 @@ func readBlocks(t *testing.T, page string) (blocks []codeBlock) {
 }
 
 // editTutorialFile applies a diff of one line, replaces the file with a whole scenario, or appends other keys.
+// A block whose first line is a comment with a path is a file of its own.
 func editTutorialFile(t *testing.T, block codeBlock) {
 	t.Helper()
+	if name, isOther := strings.CutPrefix(strings.SplitN(block.text, "\n", 2)[0], "# "); isOther {
+		require.NoError(t, os.WriteFile(name, []byte(block.text), 0o600))
+		return
+	}
+
 	data, err := os.ReadFile(tutorialFile)
 	require.NoError(t, err)
 
@@ -152,12 +159,12 @@ func (r *tutorialReader) runMqsim(t *testing.T, line string, args []string) {
 	claim := r.claims[0]
 	r.claims = r.claims[1:]
 
-	if args[0] == "compare" && testflag.Quick() { // its two audits take longer than all other commands together
+	if args[0] == "compare" && testflag.Quick() { // its audits and rates take longer than all other commands together
 		return
 	}
 
 	var simulator engine = realEngine{}
-	if claim.excerpt != "" { // both languages print the same run
+	if claim.excerpt != "" && args[0] == "run" { // both languages print the same run
 		simulator = &oneRun{}
 	}
 
@@ -175,7 +182,8 @@ func (r *tutorialReader) runMqsim(t *testing.T, line string, args []string) {
 		return out.String()
 	}
 
-	english := strings.Join(strings.Fields(printIn("en")), " ")
+	printed := map[string]string{"en": printIn("en")}
+	english := strings.Join(strings.Fields(printed["en"]), " ")
 	for _, pattern := range claim.prints {
 		require.Regexp(t, pattern, english, line)
 	}
@@ -184,10 +192,14 @@ func (r *tutorialReader) runMqsim(t *testing.T, line string, args []string) {
 	}
 
 	r.excerpts++
+	if args[0] == "run" || testflag.Exhaustive() || testflag.Update() { // compare would measure all rates again
+		printed["zh"] = printIn("zh")
+	}
 	place := regexp.MustCompile(fmt.Sprintf("(?s)(?:.*?```text\n){%d}(.*?)```", r.excerpts))
-	for lang, page := range map[string]string{"en": "tutorial.md", "zh": "tutorial.zh-CN.md"} {
-		excerpt := regexp.MustCompile(claim.excerpt).FindStringSubmatch(printIn(lang))
+	pages := map[string]string{"en": "tutorial.md", "zh": "tutorial.zh-CN.md"}
+	for lang, out := range printed {
+		excerpt := regexp.MustCompile(claim.excerpt).FindStringSubmatch(out)
 		require.NotNil(t, excerpt, "%s in %s", line, lang)
-		requireShown(t, filepath.Join(r.docs, page), place, excerpt[1])
+		requireShown(t, filepath.Join(r.docs, pages[lang]), place, excerpt[1])
 	}
 }

@@ -1,13 +1,13 @@
 package compare
 
 import (
-	"cmp"
 	"io"
 	"strings"
 
 	"github.com/mqsim/mqsim/cmd/internal/audit"
 	"github.com/mqsim/mqsim/gate"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
 )
@@ -29,7 +29,6 @@ type Outcome struct {
 }
 
 // Render writes one report, in one of gate.Formats or WorkTreeFormats. verbose applies to the verdict.
-// In Markdown, which is the summary of a job, those of the work tree follow the verdict, folded.
 func (o *Outcome) Render(w io.Writer, format string, look report.Options, verbose bool) error {
 	if entries, isHistory := o.history[format]; isHistory {
 		return writeHistory(w, entries)
@@ -37,8 +36,11 @@ func (o *Outcome) Render(w io.Writer, format string, look report.Options, verbos
 
 	of, own, _ := strings.Cut(format, "-")
 	switch of {
+	case "markdown":
+		return o.writeSummary(w, look, verbose)
 	case "verdict":
-		return o.Write(w, own, look.Lang, verbose)
+		_, err := io.WriteString(w, o.Markdown(look.Lang, verbose, gate.CommentLimit))
+		return err
 	case "audit":
 		return o.audit.Write(w, own, look)
 	case "run":
@@ -48,20 +50,36 @@ func (o *Outcome) Render(w io.Writer, format string, look report.Options, verbos
 		}
 		return f.Render(w, o.Results, look)
 	}
-
-	err := o.Write(w, format, look.Lang, verbose)
-	if format == "markdown" && len(o.Results.Results) > 0 {
-		err = cmp.Or(err, o.renderFolded(w, i18n.T("The runs of the work tree"), "run-markdown", look))
-	}
-	if format == "markdown" && len(o.audit.Clusters) > 0 {
-		err = cmp.Or(err, o.renderFolded(w, i18n.T("The audit of the work tree, with the findings that both sides have"), "audit-markdown", look))
-	}
-	return err
+	return o.Write(w, format, look.Lang, verbose)
 }
 
-func (o *Outcome) renderFolded(w io.Writer, title i18n.Text, format string, look report.Options) error {
-	_, err := io.WriteString(w, "\n<details><summary>"+title.In(look.Lang)+"</summary>\n\n")
-	err = cmp.Or(err, o.Render(w, format, look, false))
-	_, last := io.WriteString(w, "\n</details>\n")
-	return cmp.Or(err, last)
+// writeSummary writes the summary of a job. The reports of the work tree follow the verdict, folded, as far as they fit.
+func (o *Outcome) writeSummary(w io.Writer, look report.Options, verbose bool) error {
+	summary := o.Markdown(look.Lang, verbose, gate.SummaryLimit)
+	for _, part := range []struct {
+		title   i18n.Msg
+		format  string
+		isEmpty bool
+	}{
+		{"The runs of the work tree", "run-markdown", len(o.Results.Results) == 0},
+		{"The audit of the work tree, with the findings that both sides have", "audit-markdown", len(o.audit.Clusters) == 0},
+	} {
+		if part.isEmpty {
+			continue
+		}
+
+		var text strings.Builder
+		if err := o.Render(&text, part.format, look, false); err != nil {
+			return err
+		}
+		body := text.String()
+		if len(summary)+len(body) > gate.SummaryLimit {
+			of, _, _ := strings.Cut(part.format, "-")
+			body = i18n.Sprintf(look.Lang, "This report is too long for a job's summary. Write it with %s.", layout.Code("--out "+of+"-html=FILE")) + "\n"
+		}
+		summary += "\n<details><summary>" + part.title.In(look.Lang) + "</summary>\n\n" + body + "\n</details>\n"
+	}
+
+	_, err := io.WriteString(w, summary)
+	return err
 }

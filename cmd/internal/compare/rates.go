@@ -15,6 +15,7 @@ import (
 	"github.com/mqsim/mqsim/gate"
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 )
@@ -32,7 +33,7 @@ type rateMeter struct {
 func (m *rateMeter) judge(ctx context.Context, c *gate.Comparison, clusters []*gatedCluster) (err error) {
 	var list []auditrecord.Throughput
 	for _, cluster := range clusters {
-		t, was, is, measureErr := m.compare(ctx, cluster)
+		t, was, is, measureErr := m.compare(ctx, cluster, hasChangedRuns(c, cluster.Scenario))
 		if measureErr != nil {
 			return measureErr
 		}
@@ -51,8 +52,14 @@ func (m *rateMeter) judge(ctx context.Context, c *gate.Comparison, clusters []*g
 	return err
 }
 
-// compare measures a cluster and its counterpart, if they differ.
-func (m *rateMeter) compare(ctx context.Context, c *gatedCluster) (t auditrecord.Throughput, was, is steady, _ error) {
+// hasChangedRuns reports whether a scenario or one of its cases has a run that is new or has changed.
+func hasChangedRuns(c *gate.Comparison, scenario string) bool {
+	isOwn := func(r gate.Run) bool { return r.Scenario == scenario || strings.HasPrefix(r.Scenario, scenario+".") }
+	return scenario != "" && slices.ContainsFunc(slices.Concat(c.Changed, c.Added), isOwn)
+}
+
+// compare measures a cluster and its counterpart, if they differ. isShown says that the table has its rates even if they do not.
+func (m *rateMeter) compare(ctx context.Context, c *gatedCluster, isShown bool) (t auditrecord.Throughput, was, is steady, _ error) {
 	t = auditrecord.Throughput{Path: c.source.Path, Name: c.audit.Name, Model: c.Model, At: wordPlace(c.At)}
 	earlier := cmp.Or(c.pair, c).Cluster
 	if c.pair != nil && c.Scenario == "" && earlier.Scenario == "" {
@@ -77,9 +84,19 @@ func (m *rateMeter) compare(ctx context.Context, c *gatedCluster) (t auditrecord
 	}
 	if was.scenario != nil {
 		was, is = align(was, is, c.Cluster, &t)
-		if was.digest() == is.digest() {
-			return t, was, is, nil
+	}
+
+	isEqual := was.scenario != nil && was.digest() == is.digest()
+	if isEqual && !isShown {
+		return t, was, is, nil
+	}
+	if isEqual || c.isNewInScenario() { // no verdict depends on these rates, so it does not matter if they cannot be measured
+		rates, _, err := m.measure(ctx, c.audit.Name, is)
+		t.New = rates[0]
+		if isEqual {
+			t.Base = t.New
 		}
+		return t, was, is, err
 	}
 
 	rates, reasons, err := m.measure(ctx, c.audit.Name, was, is)
@@ -172,12 +189,21 @@ func findChangedHardware(was, is *importer.Cluster) []auditrecord.Key {
 
 	keys := findChangedKeys(list(was), list(is))
 	for i, k := range keys {
-		keys[i].IsUnjudged = k.Name != is.Model+".cpu" || k.New == "" || strings.Contains(k.Base+k.New, ",")
+		isJudged := k.Name == is.Model+".cpu" && k.New != "" && !strings.Contains(k.Base+k.New, ",")
+		isHarmless := k.Name == is.Model+".disk.size" && hasGrown(k)
+		keys[i].IsUnjudged = !isJudged && !isHarmless
 		if k.New != "" {
 			keys[i].At = wordPlace(places[k.Name])
 		}
 	}
 	return keys
+}
+
+// hasGrown reports whether a key has one size on each side, and the new one is larger.
+func hasGrown(k auditrecord.Key) bool {
+	was, wasErr := models.ParseSize(k.Base)
+	is, isErr := models.ParseSize(k.New)
+	return wasErr == nil && isErr == nil && is > was
 }
 
 func findChangedPartitions(was, is *importer.Cluster) (keys []auditrecord.Key) {
