@@ -4,7 +4,7 @@ import {page, tell, markSection} from './page.js';
 import {scenarioOf, systemsFor} from './clusters.js';
 import {Run} from './run.js';
 import {Refusal, linkOf} from './edits.js';
-import {load, arrive} from './router.js';
+import {load, arrive, addressNow} from './router.js';
 import {leaveHome} from './home.js';
 import {isMatrixCell} from './comparison.js';
 import {labelOf, lessonAddress} from './lesson.js';
@@ -31,7 +31,9 @@ export async function showRun(request, signal, {keep = false, why = '', go = fal
     // The address names the clusters, so that it shows them at any width. A file may have others by the next reload.
     const path = lessonAddress(request) || (await linkOf(answer.redacted ?? (scenario.file ? request : wanted)));
     signal.throwIfAborted();
-    const place = arrive(path);
+    const waitsAtEvent = begun && page.beats.some(b => b.stop === page.t); // of the preview; the full run has it at another time
+    const earlier = waitsAtEvent ? addressNow().params : {};
+    const place = {...earlier, ...arrive(path)};
     if (!begun) {
       if (!same || edited) Object.assign(page, {asking: false, guess: null, revealed: false});
       leaveHome();

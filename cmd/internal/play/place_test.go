@@ -1,6 +1,7 @@
 package play
 
 import (
+	"encoding/base64"
 	"fmt"
 	"testing"
 
@@ -26,6 +27,7 @@ func TestTheLearnerKeepsTheirPlace(t *testing.T) {
 		b.finishOnlyExperiment()
 		b.interruptLesson()
 		b.loseConnection()
+		b.outlastPreview()
 		b.returnToSearch()
 		b.openCourseWhileLoading()
 		require.Empty(b.t, b.Complaints)
@@ -253,6 +255,15 @@ func (b *tab) loseConnection() {
 	require.Equal(t, course.Find(shortLesson).Try.Text.Zh, b.texts("#headline"))
 	require.False(t, b.has(".failure"))
 	b.use("#language")
+}
+
+// outlastPreview opens an event of a run that shows a preview first. In the full run, that event has another time.
+func (b *tab) outlastPreview() {
+	const request = `{"v":1,"edition":4,"scenario":"primary-crash","systems":["kafka"],"edits":[]}`
+	b.Do(`import('./page.js').then(({page}) => page.slow = true)`)
+	b.Do(fmt.Sprintf(`mqsimPlay.go('#v1.%s?stop=3')`, base64.RawURLEncoding.EncodeToString([]byte(request))))
+	require.Regexp(b.t, `stop=3$`, b.Do(`location.hash`))
+	require.Equal(b.t, "true", b.Do(`import('./page.js').then(({page}) => mqsimPlay.beats().includes(page.t))`), "it waits at the event")
 }
 
 // returnToSearch reloads a list that is searched and filtered, and cancels the search.
