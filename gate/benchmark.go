@@ -90,7 +90,7 @@ func (c *Comparison) tabulate() {
 // isOfNewScenario reports whether the baseline has no system of the cluster's scenario.
 func (p *clusterPair) isOfNewScenario() bool {
 	isOlder := func(other *clusterPair) bool { return other.name.Scenario == p.name.Scenario && other.base != nil }
-	return p.now.isOfScenario() && !slices.ContainsFunc(p.clusters, isOlder)
+	return p.now.isOfScenario() && !p.now.Source.IsRepaired && !slices.ContainsFunc(p.clusters, isOlder)
 }
 
 // newFigure returns a row that has moved unless both sides have it and are alike.

@@ -139,7 +139,8 @@ func collectSides(base *side, before, after []*gatedCluster, current *audit.Repo
 
 // auditWorkTree simulates the clusters that have changed, or all. The gate keeps the outline of an equal one, so that no report changes its verdict.
 func (ch *Change) auditWorkTree(ctx context.Context, after []*gatedCluster) (*audit.Report, error) {
-	chosen := slices.DeleteFunc(slices.Clone(after), func(c *gatedCluster) bool { return !c.needsAudit() && !ch.opt.showsAudits() })
+	isJudged := func(c *gatedCluster) bool { return !c.isEqual && (!c.isNewInScenario() || ch.base.failedToRead(c.Cluster)) }
+	chosen := slices.DeleteFunc(slices.Clone(after), func(c *gatedCluster) bool { return !isJudged(c) && !ch.opt.showsAudits() })
 	var clusters []*importer.Cluster
 	for _, c := range chosen {
 		clusters = append(clusters, c.Cluster)
@@ -150,15 +151,12 @@ func (ch *Change) auditWorkTree(ctx context.Context, after []*gatedCluster) (*au
 		return nil, err
 	}
 	for i, c := range chosen {
-		if c.needsAudit() {
+		if isJudged(c) {
 			c.audit = r.Clusters[i]
 		}
 	}
 	return r, nil
 }
-
-// needsAudit reports whether the gate judges the cluster's failures.
-func (c *gatedCluster) needsAudit() bool { return !c.isEqual && !c.isNewInScenario() }
 
 // isNewInScenario reports whether the cluster is a scenario's new system, which only its expectations judge.
 func (c *gatedCluster) isNewInScenario() bool { return c.pair == nil && c.Scenario != "" }
