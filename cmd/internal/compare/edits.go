@@ -15,38 +15,31 @@ import (
 // This file accounts for each changed key of a cluster: it is simulated, or harmless, or part of something that was not read.
 // The gate names all others as not simulated.
 
-// editID is the same for an edit in each cluster that reads its file.
-type editID struct {
-	at   importer.Place
-	path string
-}
-
-func identify(e importer.Edit) editID { return editID{e.At, strings.Join(e.Entry().Path, "\n")} }
-
 // accountForEdits completes the sources of the work tree's clusters. Several can share a file, so an edit that one of them simulates
 // is not named for another that overrides it, and none is named twice.
 func accountForEdits(base, now *side, clusters []*gatedCluster) {
-	traced, isTold := map[*gatedCluster][]importer.Edit{}, map[editID]bool{}
+	traced, isTold := map[*gatedCluster][]importer.Edit{}, map[string]bool{}
+	var tracer importer.Tracer
 	for _, c := range clusters {
 		if c.pair == nil || c.Scenario != "" || c.pair.Scenario != "" {
 			continue
 		}
 
-		traced[c], c.source.Lines = importer.Trace(c.pair.Cluster, c.Cluster), map[string]string{}
+		traced[c], c.source.Lines = tracer.Trace(c.pair.Cluster, c.Cluster), map[string]string{}
 		for _, e := range traced[c] {
 			for _, key := range e.Decides {
 				c.source.Lines[key] = cmp.Or(c.source.Lines[key], wordPlace(e.At))
 			}
-			isTold[identify(e)] = isTold[identify(e)] || len(e.Decides) > 0 || c.isInReportedItem(e)
+			isTold[e.ID()] = isTold[e.ID()] || len(e.Decides) > 0 || c.isInReportedItem(e)
 		}
 	}
 
 	for _, c := range clusters {
 		for _, e := range traced[c] {
-			if isTold[identify(e)] {
+			if isTold[e.ID()] {
 				continue
 			}
-			isTold[identify(e)] = true
+			isTold[e.ID()] = true
 
 			if change, isUsed := c.findUnreadUse(base, now, e); isUsed {
 				c.source.Changed = append(c.source.Changed, change)

@@ -25,6 +25,9 @@ type origin struct {
 	index   int
 	texts   map[string]string
 	places  []Place
+	// allPlaces are those of the servers and topics of all clusters in the same files.
+	allPlaces []Place
+	failures  int // see countFailures
 
 	// What AlignAssumptions needs besides.
 	policies         string // see describePolicies

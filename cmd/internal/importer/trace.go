@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/mqsim/mqsim/cmd/internal/importer/deployment"
 	"github.com/mqsim/mqsim/cmd/internal/importer/edits"
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
 	"github.com/mqsim/mqsim/internal/base/bug"
@@ -31,16 +32,25 @@ const (
 	maxTrials         = 64
 )
 
+// Tracer compares clusters, and keeps what those with the same files have in common. The zero value is ready.
+type Tracer struct {
+	entries map[source.File][]*edits.Entry
+	tried   map[string]bool // by Edit.ID
+}
+
 // Trace returns the edits that lead from the files of one cluster to those of another. Both are of deployments.
-func Trace(was, is *Cluster) (list []Edit) {
+func (shared *Tracer) Trace(was, is *Cluster) (list []Edit) {
 	before, after := was.completeTexts(is), is.completeTexts(was)
 	if maps.Equal(before, after) {
 		return nil
 	}
+	if shared.entries == nil {
+		shared.entries, shared.tried = map[source.File][]*edits.Entry{}, map[string]bool{}
+	}
 
-	t := &tracer{was: newRevision(was, before), is: newRevision(is, after), namesakes: map[string][]string{}}
+	t := &clusterTracer{Tracer: shared, was: newRevision(was, before), is: newRevision(is, after), namesakes: map[string][]string{}}
 	t.changed = listDifferences(t.was.keys, t.is.keys)
-	for _, e := range edits.Diff(t.was.listEntries(), t.is.listEntries()) {
+	for _, e := range edits.Diff(t.listEntries(t.was), t.listEntries(t.is)) {
 		if !e.Entry().IsHarmless(is.Model) {
 			list = append(list, Edit{e.Locate(after[e.At.File]), t.trace(e)})
 		}
@@ -76,30 +86,42 @@ func newRevision(c *Cluster, texts map[string]string) revision {
 	return revision{c, texts, c.origin.asRead.listKeys()}
 }
 
-// listEntries returns the entries of all files, and marks those of the cluster.
-func (c revision) listEntries() (entries []*edits.Entry) {
+// listEntries returns the entries of the files that have changed, and marks those of the cluster.
+func (t *clusterTracer) listEntries(c revision) (entries []*edits.Entry) {
 	for _, name := range source.SortedKeys(c.texts) {
-		entries = append(entries, edits.Split(name, c.texts[name])...)
+		file := source.File{At: Place{File: name}, Text: c.texts[name]}
+		if t.entries[file] == nil {
+			t.entries[file] = edits.Split(name, file.Text)
+		}
+		for _, e := range t.entries[file] {
+			entries = append(entries, new(*e))
+		}
 	}
 
-	cited := map[Place]bool{}
-	for _, at := range c.origin.places {
-		cited[lineOf(at)] = true
-	}
-	edits.Select(entries, c.Model, cited)
-	return entries
+	edits.Select(entries, c.Model, c.origin.places, c.origin.allPlaces)
+	return slices.DeleteFunc(entries, func(e *edits.Entry) bool { return t.was.texts[e.At.File] == t.is.texts[e.At.File] })
 }
-
-func lineOf(at Place) Place { return Place{File: filepath.Clean(at.File), Line: at.Line} }
 
 // noteSources keeps what Trace needs of a cluster.
 func (r *reader) noteSources(c *Cluster, files []File, opt Options) {
 	o := &c.origin
 	o.files, o.options = files, opt
+	o.failures = r.countFailures()
 	for _, m := range o.machines {
 		o.places = append(o.places, m.At, m.CountAt, m.ConfigAt, m.Version.At)
+		o.places = append(o.places, r.Out.Blocks[m.At]...)
 		for _, it := range m.Items {
 			o.places = append(o.places, it.At)
+		}
+	}
+	for _, p := range r.Out.Pods {
+		if slices.ContainsFunc(o.machines, func(m *deployment.Machine) bool { return m.Name == p.Machine.Name }) {
+			o.places = append(o.places, p.Workload.At, p.Container.Image.Place())
+		}
+	}
+	for _, item := range r.Log.Omissions {
+		if r.ansible.Deploys && item.Unread { // a task that writes an unknown file may configure a server
+			o.places = append(o.places, item.At)
 		}
 	}
 	for _, s := range c.Declared {
@@ -115,6 +137,12 @@ func (r *reader) noteSources(c *Cluster, files []File, opt Options) {
 		values.Walk(func(t *source.Tree) { o.places = append(o.places, t.At) })
 	}
 
+	for _, m := range r.Out.Machines {
+		o.allPlaces = append(o.allPlaces, m.At)
+	}
+	for _, t := range r.Out.Topics {
+		o.allPlaces = append(o.allPlaces, t.At)
+	}
 	o.texts = r.listTexts(c)
 }
 
@@ -153,7 +181,8 @@ func (c *Cluster) listKeys() keys {
 	all := keys{}
 	add := func(prefix string, values ...Value) {
 		for _, v := range values {
-			if v.Value != "" {
+			isGuess := v.From == Assumed && v.Key == "" // both sides may get the same one; see AlignAssumptions
+			if v.Value != "" && !isGuess {
 				v.Value = cmp.Or(v.Written, v.Value)
 				all[prefix+v.Name] = v
 			}
@@ -178,7 +207,7 @@ func (c *Cluster) listKeys() keys {
 	}
 
 	for _, f := range c.Facts {
-		add(findingKey, Value{Name: f.Kind + "." + f.Role + "." + f.Check, Value: "true"})
+		add(findingKey, Value{Name: f.Kind + "." + f.Check, Value: "true"})
 	}
 	return all
 }
@@ -194,8 +223,9 @@ func listDifferences(a, b keys) (names []string) {
 	return names
 }
 
-// tracer has both sides of a cluster.
-type tracer struct {
+// clusterTracer has both sides of a cluster.
+type clusterTracer struct {
+	*Tracer
 	was, is   revision
 	changed   []string
 	trials    int
@@ -203,7 +233,7 @@ type tracer struct {
 }
 
 // trace returns Edit.Decides.
-func (t *tracer) trace(e edits.Edit) []string {
+func (t *clusterTracer) trace(e edits.Edit) []string {
 	c, entry := t.is, e.Entry()
 	if e.New == nil {
 		c = t.was
@@ -222,16 +252,18 @@ func (t *tracer) trace(e edits.Edit) []string {
 	}
 
 	last, isRepeated := t.namesakes[entry.Name()]
+	isSettled := t.changed == nil && (isUndone || t.tried[e.ID()])
 	switch {
-	case isUndone && t.changed == nil, t.trials >= maxTrials && !isRepeated:
+	case isSettled, t.trials >= maxTrials && !isRepeated:
 		return nil
 	case isRepeated && t.trials >= maxRepeatedTrials:
 		return last
 	}
 
 	t.trials++
+	t.tried[e.ID()] = true
 	var names []string
-	if other := c.readWith(entry, value); other != nil {
+	if other, isWhole := c.readWith(entry, value); other != nil && (isWhole || isUndone) {
 		names = slices.DeleteFunc(listDifferences(c.keys, other.listKeys()), func(name string) bool {
 			return strings.HasPrefix(name, findingKey) && !slices.Contains(t.changed, name)
 		})
@@ -254,11 +286,12 @@ func (k keys) findAt(e *edits.Entry) (names []string) {
 	return names
 }
 
-// readWith returns the cluster as it would be if an entry had another value; nil if that cannot be told.
-func (c revision) readWith(e *edits.Entry, value string) (other *Cluster) {
+// readWith returns the cluster as it would be if an entry had another value; nil if that cannot be told. isWhole is false if the value
+// keeps more from being read, such as a template. The cluster then differs whatever the entry means.
+func (c revision) readWith(e *edits.Entry, value string) (other *Cluster, isWhole bool) {
 	text, isFound := e.Replace(c.texts[e.At.File], value)
 	if !isFound {
-		return nil
+		return nil, false
 	}
 
 	files, opt := slices.Clone(c.origin.files), c.origin.options
@@ -277,9 +310,21 @@ func (c revision) readWith(e *edits.Entry, value string) (other *Cluster) {
 	}
 
 	_ = bug.Catch(func() { // the user's own files were read, so a crash on these is no reason to fail
-		if clusters := newReader(opt).readClusters(files); c.origin.index < len(clusters) {
-			other = clusters[c.origin.index]
+		r := newReader(opt)
+		if clusters := r.readClusters(files); c.origin.index < len(clusters) {
+			other, isWhole = clusters[c.origin.index], r.countFailures() <= c.origin.failures
 		}
 	})
-	return other
+	return other, isWhole
+}
+
+// countFailures counts the problems, and what could not be read.
+func (r *reader) countFailures() int {
+	n := len(r.Log.Problems)
+	for _, o := range r.Log.Omissions {
+		if o.Unread && !o.Assumed {
+			n++
+		}
+	}
+	return n
 }

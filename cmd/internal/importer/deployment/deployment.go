@@ -30,10 +30,11 @@ type Deployment struct {
 	NamedScripts []source.File  // those that are mounted into a server, or run on machines without one
 	Writers      []string       // the scripts whose output was read for a mounted file
 
-	Releases        int                       // of Helm that were read
-	Rendered        map[string]*source.Tree   // the values of each template of a chart, by its file
-	ChartValues     map[string][]*source.Tree // those of the releases of known charts, by product
-	StrimziReleases []string                  // the versions of the operator that the files install
+	Releases        int                             // of Helm that were read
+	Rendered        map[string]*source.Tree         // the values of each template of a chart, by its file
+	ChartValues     map[string][]*source.Tree       // those of the releases of known charts, by product
+	Blocks          map[source.Place][]source.Place // those of Terraform that deploy a server, by its place
+	StrimziReleases []string                        // the versions of the operator that the files install
 }
 
 // CountParts returns the number of machines, topics, queues and policies, by which a reader can tell whether something has added any.
@@ -51,6 +52,7 @@ func New() *Deployment {
 		Clients:     map[Client]source.Items{},
 		Uses:        map[string]source.Item{},
 		ChartValues: map[string][]*source.Tree{},
+		Blocks:      map[source.Place][]source.Place{},
 		Rendered:    map[string]*source.Tree{},
 	}
 }

@@ -26,6 +26,9 @@ type Edit struct {
 // Entry returns the new entry, or else the old one.
 func (e Edit) Entry() *Entry { return cmp.Or(e.New, e.Old) }
 
+// ID is the same for an edit in each cluster that reads its file.
+func (e Edit) ID() string { return e.At.String() + joinPath(e.Entry().Path) }
+
 func joinPath(path []string) string { return strings.Join(path, "\n") }
 
 // paths has each path of some entries, and each beginning of one.

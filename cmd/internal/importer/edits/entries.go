@@ -48,6 +48,8 @@ type unit struct {
 	name   string
 	parent *unit
 	lines  map[int]bool
+	// callee is the folder of a local module of Terraform, whose variables are the keys of this unit.
+	callee string
 }
 
 type unitKind uint8

@@ -24,10 +24,14 @@ var (
 	// bystander matches what is named after a broker and only uses it, or surrounds it in a cloud.
 	bystander = lazyregexp.New(`(?i)user|_url$|_uri$|bootstrap|_iam_|_cloudwatch_|_ssm_|_route53_|_secretsmanager_|_s3_|^random_`)
 
+	// toolKey matches the values with which a broker's chart also deploys its tools.
+	toolKey     = source.AnyOf(`(?i:(kafka-?)?(connect|mirror-?maker2?|bridge|ui|rest-?proxy|(schema-?)?registry|dashboard))`)
+	renamingKey = source.AnyOf(`namespace namePrefix nameSuffix`)
+
 	// expression matches what can refer to variables: $NAME, a tag of a template, and a reference of Terraform.
-	expression     = lazyregexp.New(`\$[{(]?\w+|\{[{%].*?[%}]\}|\b(?:var|local)\.[\w.-]+`)
+	expression     = lazyregexp.New(`(?:\$\{|\b)(?:var|local|data)\.[\w.-]+|\$[{(]?\w+|\{[{%].*?[%}]\}`)
 	dottedName     = lazyregexp.New(`[A-Za-z_][\w.-]*`)
-	namespace      = lazyregexp.New(`^(?:.*\bValues|var|local)\.`)
+	namespace      = lazyregexp.New(`^(?:.*\bValues|var|local)\.|\.rendered$`)
 	inlineVariable = lazyregexp.New(`\s(\w+)=`)
 	word           = lazyregexp.New(`[\w.-]+`)
 )
@@ -40,22 +44,32 @@ type scope struct {
 	names, resources map[string]bool
 	// words are in the cluster's values, and variables are those that they refer to. parents hold such variables.
 	words, variables, parents map[string]bool
-	// subcharts has the key under which the values of a file stand in those of its parent chart.
-	subcharts map[string]string
+	// foreignWords are in the values of other workloads.
+	foreignWords map[string]bool
+	// namespaces has what begins the names in each file; see qualify.
+	namespaces map[string]string
 }
 
 // Select sets OfCluster. The cluster has the units in which the importer found a part of it, those that are named after its product,
-// and whatever these refer to.
-func Select(entries []*Entry, model string, cited map[source.Place]bool) {
+// unless they define a part of another cluster, and whatever these refer to.
+func Select(entries []*Entry, model string, own, foreign []source.Place) {
+	cited, citedByOthers := indexLines(own), indexLines(foreign)
 	s := &scope{model: model, units: map[*unit]bool{}, names: map[string]bool{}, resources: map[string]bool{}, words: map[string]bool{},
-		variables: map[string]bool{}, parents: map[string]bool{}, subcharts: findSubcharts(entries)}
+		variables: map[string]bool{}, parents: map[string]bool{}, foreignWords: map[string]bool{}, namespaces: findNamespaces(entries)}
 	seen := map[*unit]bool{}
 	for _, e := range entries {
 		for u := e.unit; u != nil && !seen[u]; u = u.parent {
 			seen[u] = true
-			if s.isNamedAfterProduct(u, e.At.File) || isCited(u, e.At.File, cited) {
+			isNamed := s.isNamedAfterProduct(u, e.At.File) && !isCited(u, e.At.File, citedByOthers)
+			if isNamed || isCited(u, e.At.File, cited) {
 				s.addUnit(u, e)
 			}
+		}
+	}
+
+	for _, e := range entries {
+		if e.unit.kind == workload && !s.units[e.unit] {
+			s.foreignWords[path.Base(e.Value)] = true
 		}
 	}
 
@@ -63,7 +77,8 @@ func Select(entries []*Entry, model string, cited map[source.Place]bool) {
 		hasGrown = false
 		for _, e := range entries {
 			if e.unit.kind == step && !s.units[e.unit] && s.mentionsCluster(e.Value) {
-				s.units[e.unit], hasGrown = true, true
+				s.addUnit(e.unit, e)
+				hasGrown = true
 			}
 			if !e.OfCluster && s.has(e) {
 				e.OfCluster, hasGrown = true, true
@@ -73,29 +88,48 @@ func Select(entries []*Entry, model string, cited map[source.Place]bool) {
 	}
 }
 
-func findSubcharts(entries []*Entry) map[string]string {
-	keys := map[string]string{}
+// findNamespaces returns, for each file, the folder of its Terraform module or the key of its subchart in the values of the parent chart.
+func findNamespaces(entries []*Entry) map[string]string {
+	names, isModule := map[string]string{}, map[string]bool{}
 	for _, e := range entries {
-		keys[e.At.File] = ""
+		names[e.At.File] = ""
+		if filepath.Ext(e.At.File) == ".tf" {
+			isModule[filepath.Dir(e.At.File)] = true
+		}
 	}
-	for file := range keys {
+
+	for file := range names {
+		if terraformFile.MatchString(file) && isModule[filepath.Dir(file)] {
+			names[file] = nameModule(filepath.Dir(file))
+		}
 		parent, rest, isBelow := strings.Cut("/"+filepath.ToSlash(file), "/charts/")
 		for _, name := range []string{"Chart.yaml", "values.yaml"} {
-			if _, hasParent := keys[filepath.Join(strings.TrimPrefix(parent, "/"), name)]; isBelow && hasParent {
-				keys[file], _, _ = strings.Cut(rest, "/")
+			if _, hasParent := names[filepath.Join(strings.TrimPrefix(parent, "/"), name)]; isBelow && hasParent {
+				subchart, _, _ := strings.Cut(rest, "/")
+				names[file] = subchart + "."
 			}
 		}
 	}
-	return keys
+	return names
 }
 
-// qualify keeps the names in a subchart apart from those of its parent, which often deploys an application with the same keys.
+// nameModule returns a namespace without a dot, which separates the parts of a variable.
+func nameModule(folder string) string { return strings.ReplaceAll(folder, ".", "%") + "/" }
+
+// qualify keeps the names of a subchart or a module apart from those of others, which often deploy an application with the same keys.
 func (s *scope) qualify(name string, e *Entry) string {
-	subchart := s.subcharts[e.At.File]
-	if subchart == "" || name == "" || strings.HasPrefix(name, "global.") {
+	if name == "" || strings.HasPrefix(name, "global.") {
 		return name
 	}
-	return subchart + "." + name
+	return s.namespaces[e.At.File] + name
+}
+
+func indexLines(places []source.Place) map[source.Place]bool {
+	lines := map[source.Place]bool{}
+	for _, at := range places {
+		lines[source.Place{File: filepath.Clean(at.File), Line: at.Line}] = true
+	}
+	return lines
 }
 
 func isCited(u *unit, file string, cited map[source.Place]bool) bool {
@@ -111,7 +145,8 @@ func isCited(u *unit, file string, cited map[source.Place]bool) bool {
 func (s *scope) isNamedAfterProduct(u *unit, file string) bool {
 	switch u.kind {
 	case section, resource:
-		return s.namesProduct(u.name)
+		renamesAll := strings.HasPrefix(filepath.Base(file), "kustomization.") && renamingKey.MatchString(u.name)
+		return renamesAll || s.namesProduct(u.name)
 	case step:
 		_, role, _ := strings.Cut(filepath.ToSlash(file), "roles/")
 		return s.namesProduct(role)
@@ -127,7 +162,7 @@ func (s *scope) mentionsCluster(value string) bool {
 	return slices.ContainsFunc(word.FindAllString(value, -1), func(w string) bool { return s.resources[w] || s.namesProduct(w) })
 }
 
-// addUnit adds the unit of an entry. A container brings the keys of its pod, though not the other containers.
+// addUnit adds the unit of an entry. A container brings the keys of its pod, though not the other containers, and a task those of its play.
 func (s *scope) addUnit(u *unit, e *Entry) {
 	s.units[u] = true
 	if u.name != "" && u.kind != textFile {
@@ -136,23 +171,30 @@ func (s *scope) addUnit(u *unit, e *Entry) {
 	if words := strings.Split(u.name, "/"); len(words) == 2 && u.kind != section {
 		s.resources[words[1]] = true
 	}
-	if u.kind == workload && u.parent != nil && u.parent.kind == workload {
+	if isNested := u.parent != nil && u.parent.kind == u.kind; isNested && (u.kind == workload || u.kind == step) {
 		s.addUnit(u.parent, e)
 	}
 }
 
 func (s *scope) has(e *Entry) bool {
-	u := e.unit
+	u, name := e.unit, s.qualify(e.Variable, e)
+	if u.callee != "" {
+		name = nameModule(u.callee) + e.Variable
+	}
+
 	switch {
-	case s.units[u], s.names[s.qualify(u.name, e)], s.isReferredTo(s.qualify(e.Variable, e)):
+	case s.isReferredTo(name):
 		return true
-	case u.kind == variable: // an environment file is often shared with applications
-		return s.words[u.parent.name] && s.namesProduct(u.name)
+	case s.units[u], s.names[s.qualify(u.name, e)]:
+		return u.kind != section || len(e.Path) == 0 || !slices.ContainsFunc(e.Path[:len(e.Path)-1], toolKey.MatchString)
+	case u.kind == variable:
+		isShared := u.parent.name == ".env" || s.foreignWords[u.parent.name]
+		return s.words[u.parent.name] && (!isShared || s.namesProduct(u.name))
 	case u.kind == textFile: // a line of an inventory sets several variables
 		isSet := func(m []string) bool { return s.variables[m[1]] }
 		return s.words[u.name] || slices.ContainsFunc(inlineVariable.FindAllStringSubmatch(e.Value, -1), isSet)
 	}
-	return u.kind == resource && s.words[path.Base(u.name)]
+	return u.kind == resource && (s.words[path.Base(u.name)] || s.resources[path.Base(u.name)])
 }
 
 // isReferredTo reports whether the cluster uses a variable, the mapping that holds it, or a part of its value.
@@ -175,11 +217,17 @@ func (s *scope) addReferences(e *Entry) {
 		s.words[w] = true
 	}
 	for _, name := range ListVariables(e.Value) {
-		name = s.qualify(name, e)
-		s.variables[name] = true
-		for _, parent := range listPrefixes(name) {
-			s.parents[parent] = true
+		s.addVariable(s.qualify(name, e))
+		if terraformFile.MatchString(e.At.File) { // a .tfvars file in another folder can set it
+			s.addVariable(name)
 		}
+	}
+}
+
+func (s *scope) addVariable(name string) {
+	s.variables[name] = true
+	for _, parent := range listPrefixes(name) {
+		s.parents[parent] = true
 	}
 }
 

@@ -32,9 +32,14 @@ func (s *splitter) addTerraform(c cursor, text string, at source.Place) bool {
 			if a := b.Body.Attributes["default"]; a != nil {
 				s.addExpression(c.inVariable(name).below(name), a.Expr, a.NameRange, text)
 			}
+		case "data":
+			s.addBody(c.inVariable("").below("data."+name), b.Body, text)
 		case "resource", "module":
 			own := c.inUnit(section, name).below("[" + name + "]")
 			own.unit.lines[b.TypeRange.Start.Line] = true
+			if a := b.Body.Attributes["source"]; a != nil && strings.HasPrefix(spell(a.Expr, text), ".") {
+				own.variable, own.unit.callee = len(own.path), source.Resolve(at, spell(a.Expr, text))
+			}
 			s.addBody(own, b.Body, text)
 		}
 	}
@@ -59,13 +64,10 @@ func (s *splitter) addBody(c cursor, body *hclsyntax.Body, text string) {
 }
 
 func (s *splitter) addExpression(c cursor, expr hclsyntax.Expression, key hcl.Range, text string) {
-	written := func(e hclsyntax.Expression) string {
-		return source.Unquoted(text[e.Range().Start.Byte:e.Range().End.Byte])
-	}
 	switch e := expr.(type) {
 	case *hclsyntax.ObjectConsExpr:
 		for _, item := range e.Items {
-			s.addExpression(c.below(written(item.KeyExpr)), item.ValueExpr, item.KeyExpr.Range(), text)
+			s.addExpression(c.below(spell(item.KeyExpr, text)), item.ValueExpr, item.KeyExpr.Range(), text)
 		}
 		return
 	case *hclsyntax.TupleConsExpr:
@@ -80,7 +82,7 @@ func (s *splitter) addExpression(c cursor, expr hclsyntax.Expression, key hcl.Ra
 		}
 	}
 
-	value, from := written(expr), startOf(expr.Range())
+	value, from := spell(expr, text), startOf(expr.Range())
 	if !strings.HasPrefix(value, "<<") {
 		s.add(c, value, startOf(key), from)
 		return
@@ -91,4 +93,9 @@ func (s *splitter) addExpression(c cursor, expr hclsyntax.Expression, key hcl.Ra
 
 func startOf(r hcl.Range) source.Place {
 	return source.Place{File: r.Filename, Line: r.Start.Line, Col: r.Start.Column}
+}
+
+// spell returns an expression as its file has it, without quotation marks.
+func spell(e hclsyntax.Expression, text string) string {
+	return source.Unquoted(text[e.Range().Start.Byte:e.Range().End.Byte])
 }

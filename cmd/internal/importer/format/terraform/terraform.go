@@ -223,7 +223,11 @@ func (m *Module) inputs(depth int) {
 func (m *Module) deploy(selected func(*hclsyntax.Block) bool, depth int) {
 	for _, b := range m.blocks {
 		if len(b.Labels) > 0 && selected(b) && (b.Type == "resource" || b.Type == "module") {
+			first := len(m.r.Out.Machines)
 			m.trace(func() { m.deployBlock(b, depth) })
+			for _, server := range m.r.Out.Machines[min(first, len(m.r.Out.Machines)):] {
+				m.r.Out.Blocks[server.At] = append(m.r.Out.Blocks[server.At], placeOfRange(b.TypeRange))
+			}
 		}
 	}
 }
