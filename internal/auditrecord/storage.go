@@ -53,7 +53,10 @@ const (
 	DefaultKey, OwnKey = "default", "own"
 )
 
-var qualifiers = []string{Project, Folder, NodeName, Component, StatefulSet, SubPath, Instance, Formerly, Region, KMSKey, AWSOwnedKey, StorageMode, KafkaVersion}
+var qualifiers = []string{
+	Project, Folder, NodeName, Component, StatefulSet, SubPath,
+	Instance, Formerly, Region, KMSKey, AWSOwnedKey, StorageMode, KafkaVersion,
+}
 
 // IsQualifier reports whether a key of a VolumeID is that of a qualifier.
 func IsQualifier(key string) bool {

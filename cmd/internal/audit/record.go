@@ -166,9 +166,7 @@ func (p *plan) recordDeclared() map[string]bool {
 	declared := map[string]bool{}
 	for _, s := range p.Declared {
 		for _, name := range s.Names {
-			if s.Vhost != "" && s.Vhost != "/" {
-				name = s.Vhost + "/" + name
-			}
+			name = auditrecord.NameDeclared(s.Vhost, name)
 			declared[name] = declared[name] || (s.Managed && !s.Temporary())
 		}
 	}

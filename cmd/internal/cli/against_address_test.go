@@ -151,7 +151,7 @@ func TestWhatKubernetesLeavesBehind(t *testing.T) {
 		"a release with a claim":  edit(release("persistence: {existingClaim: kept}"), "nodename=rabbit@mq-rabbitmq-0.", "name: bus", "name: mq"),
 		"a namespace written out": {release("replicaCount: 1").Replacing(", namespace: shop", ""), release("replicaCount: 1"), ""},
 
-		"a KafkaTopic":         edit(topic, "for sales: the resource is replaced, so the operator or Terraform deletes the messages (KafkaTopic=sales-v1", "s-v1", "s-v2"),
+		"a KafkaTopic":         edit(topic, "deletes the messages (KafkaTopic=sales-v1 -> KafkaTopic=sales-v2", "s-v1", "s-v2"),
 		"a Queue":              edit(queue, "for jobs/work: the resource is replaced", "k-v1", "k-v2"),
 		"one that is retained": edit(queue.Replacing("durable", "deletionPolicy: retain, durable"), "", "k-v1", "k-v2"),
 	})

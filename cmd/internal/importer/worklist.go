@@ -52,7 +52,8 @@ type reader struct {
 
 func newReader(opt Options) *reader {
 	access := source.WithArchives(source.Access{Open: opt.Open, List: opt.List, Executable: opt.Executable})
-	r := connect(work.NewEnv(work.Options{Nodes: opt.Nodes, Version: opt.Version, Chart: opt.Chart, Profiles: opt.Profiles, NameFromRoot: opt.NameFromRoot}, access))
+	shared := work.Options{Nodes: opt.Nodes, Version: opt.Version, Chart: opt.Chart, Profiles: opt.Profiles, NameFromRoot: opt.NameFromRoot}
+	r := connect(work.NewEnv(shared, access))
 	r.ignore = opt.Ignore
 	return r
 }
