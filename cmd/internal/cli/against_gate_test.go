@@ -285,8 +285,9 @@ func TestFilesThatGitConverts(t *testing.T) {
 
 func TestRenamedFoldersKeepTheirClusters(t *testing.T) {
 	note := strings.Repeat("# a long note, so that git sees no rename\n", 20)
-	t.Chdir(filetree.NewRepository(t, files{"dev/compose.yml": withoutVolume, "prod/compose.yml": withVolume + note}))
-	files{"dev": "", "prod": "", "test/compose.yml": withoutVolume, "production/compose.yml": withVolume}.Write(t, ".")
+	named := "name: shop\n" + withVolume // otherwise the folder would name its volume
+	t.Chdir(filetree.NewRepository(t, files{"dev/compose.yml": withoutVolume, "prod/compose.yml": named + note}))
+	files{"dev": "", "prod": "", "test/compose.yml": withoutVolume, "production/compose.yml": named}.Write(t, ".")
 	require.NotContains(t, requireGate(t, "HEAD .", codeOK, unchangedCluster), "solved")
 
 	// A change beside the rename is told for its own cluster.
