@@ -175,7 +175,7 @@ func (b *tab) refuseDuringPreview() {
 // shareAtAnotherWidth changes a cluster on a laptop, and opens its links on a tablet, which would show only the two others.
 func (b *tab) shareAtAnotherWidth() {
 	t := b.t
-	const edits = `[{set: {key: 'workload.producerRate', value: 5}}, {system: 'rocketmq', set: {key: 'slaves', value: 2}, alone: true}]`
+	const edits = `[{set: {key: 'duration', value: '13s'}}, {system: 'rocketmq', set: {key: 'slaves', value: 2}, alone: true}]`
 	b.Do(`mqsimPlay.open('primary-crash', {edits: ` + edits + `})`)
 	seen, address := b.listClusters(), b.Do(`location.hash`)
 	require.Equal(t, "kafka rocketmq rabbitmq-classic", seen)
