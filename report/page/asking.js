@@ -44,8 +44,8 @@ export async function showRun(request, signal, {keep = false, why = '', go = fal
     page.answer = answer;
     page.advice = page.seeds = null;
     page.asked = request;
-    const chineseOf = system => scenario.systems.find(s => s.name === system)?.chinese;
-    page.runs = answer.results.results.filter(r => r.picture).map(r => new Run(r, false, labelOf(r.system), chineseOf(r.system)));
+    const variantOf = system => scenario.systems.find(s => s.name === system)?.variant;
+    page.runs = answer.results.results.filter(r => r.picture).map(r => new Run(r, false, labelOf(r.system), variantOf(r.system)));
     attachSeeds(answer.seeds);
     if (!answer.preview && !answer.lesson && before.length) page.notes = [...page.notes, ...differences(before, page.runs)];
     if (answer.preview && !request.preview) tell(say('Simulating …'));

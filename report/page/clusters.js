@@ -1,7 +1,7 @@
 // clusters.js: which clusters of a scenario stand side by side.
 import {page, shown} from './page.js';
 
-/** @typedef {{name: string, model: string, chinese?: string}} Column a cluster of a scenario */
+/** @typedef {{name: string, model: string, variant?: {zh: string}}} Column a cluster of a scenario */
 /**
  * @typedef {object} Playable a scenario, as in catalogue.go
  * @property {string} name

@@ -143,7 +143,7 @@ function wire() {
     menu.open($('clusters').offsetWidth ? $('clusters') : $('more'), say('Clusters'), () => {
       for (const r of systemsOf())
         menu.tick(
-          systemTitle(r.name, r.model, r.chinese),
+          systemTitle(r.name, r.model, r.variant),
           shown().some(s => s.name === r.name),
           on => {
             const names = systemsOf()

@@ -83,16 +83,16 @@ export class Run {
    * @param {any} result a result with a picture
    * @param {boolean} live the run is still going, and its window is the part that is known
    * @param {any} [label] its name in a lesson, in both languages
-   * @param {string} [chinese] the Chinese for its name in a built-in scenario
+   * @param {{zh: string}} [variant] translates its name in a built-in scenario
    */
-  constructor(result, live = false, label, chinese) {
+  constructor(result, live = false, label, variant) {
     const picture = result.picture;
     const timeline = picture.moments || result.story || [];
     this.result = result;
     this.name = result.system;
     this.model = result.model;
     this.label = label;
-    this.chinese = chinese;
+    this.variant = variant;
     /** @type {import('./seeds.js').SeedFindings | undefined} what other seeds change about its conclusion */
     this.seeds = undefined;
     // A lesson describes its clusters itself, and needs the ISR only where a server fails.
@@ -147,7 +147,7 @@ export class Run {
   }
 
   get title() {
-    return local(this.label) || systemTitle(this.name, this.model, this.chinese);
+    return local(this.label) || systemTitle(this.name, this.model, this.variant);
   }
 
   /** Says why the run proves nothing; empty if it is valid. */

@@ -109,9 +109,9 @@ export function list(names) {
 
 const BRANDS = {kafka: 'Kafka', rocketmq: 'RocketMQ', rabbitmq: 'RabbitMQ'};
 
-// systemTitle turns kafka-acks1 into Kafka acks1; names without a broker's stay as they are. chinese translates all but the broker.
-export function systemTitle(name, model, chinese = '') {
+// systemTitle turns kafka-acks1 into Kafka acks1; names without a broker's stay as they are. variant translates all but the broker.
+export function systemTitle(name, model, variant) {
   const brand = name.startsWith(model) && BRANDS[model];
-  if (chinese && language === 'zh') return brand ? `${brand} ${chinese}` : chinese;
+  if (variant && language === 'zh') return brand ? `${brand} ${variant.zh}` : variant.zh;
   return brand ? brand + name.slice(model.length).replace(/-/g, ' ') : name;
 }

@@ -54,8 +54,8 @@ type Playable struct {
 type Column struct {
 	Name  string `json:"name"`
 	Model string `json:"model"`
-	// Chinese stands for what Name says beside the broker. Only built-in scenarios have it.
-	Chinese string `json:"chinese,omitempty"`
+	// Variant translates what Name says beside the broker, so it has no English. Only built-in scenarios have it.
+	Variant result.Text `json:"variant,omitzero"`
 }
 
 // Action is something that can be done to a machine, a process, a disk, a link or a client.
@@ -183,7 +183,7 @@ func describeBuiltIn(s scenarios.Entry) Playable {
 	sc, _ := s.Load() // a test loads each
 	p := describe(sc)
 	for i, c := range p.Systems {
-		p.Systems[i].Chinese = chineseNames()[c.variant()]
+		p.Systems[i].Variant = result.Text{Zh: chineseNames()[c.trimBroker()]}
 	}
 	for name := range strings.FieldsSeq(featured[s.Name]) {
 		if slices.Contains(sc.Names(), name) {

@@ -20,7 +20,7 @@ var chineseNames = sync.OnceValue(func() map[string]string {
 	return names
 })
 
-// variant returns what the name of a system says beside its broker: acks1 for kafka-acks1.
-func (c Column) variant() string {
+// trimBroker returns what the name of a system says beside its broker: acks1 for kafka-acks1.
+func (c Column) trimBroker() string {
 	return strings.TrimPrefix(strings.TrimPrefix(c.Name, c.Model), "-")
 }

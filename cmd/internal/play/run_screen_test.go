@@ -300,8 +300,8 @@ func TestEveryBuiltInSystemHasAChineseName(t *testing.T) {
 	used := map[string]bool{}
 	for _, p := range libraryPlayables() {
 		for _, c := range p.Systems {
-			used[c.variant()] = true
-			require.True(t, c.Chinese != "" || isVersion(c.variant()), "names.zh.txt lacks %s of %s", c.variant(), p.Name)
+			used[c.trimBroker()] = true
+			require.True(t, !c.Variant.IsZero() || isVersion(c.trimBroker()), "names.zh.txt lacks %s of %s", c.trimBroker(), p.Name)
 		}
 	}
 	for name := range chineseNames() {
