@@ -260,7 +260,8 @@ func (c *Comparison) declineRisks(r Run, keys []Difference, was, is []result.Pro
 		func(d Difference) bool { return isNew(d.allowsLoss) })
 	keys = c.declineSome(r, keys, AllowsLoss, i18n.T("with this limit a backlog loses acknowledged messages sooner"),
 		func(d Difference) bool { return d.inOneUnit(all, set).tightensLimit(set) })
-	keys = c.declineSome(r, keys, AllowsLoss, i18n.T("compaction discards unread messages that have a later one with the same key, and rejects those without a key"),
+	keys = c.declineSome(r, keys, AllowsLoss,
+		i18n.T("compaction discards unread messages that have a later one with the same key, and rejects those without a key"),
 		func(d Difference) bool { return d.addsCleanup("compact") })
 	keys = c.declineSome(r, keys, AllowsLoss, i18n.T("retention then deletes the latest message of a key, which compaction kept"),
 		func(d Difference) bool { return d.addsCleanup("delete") })
