@@ -16,7 +16,7 @@ import (
 
 // This file measures what clients suffer while a failure happens. The probes begin only after its failover.
 
-// Impact is what one power loss does to the clients of the given cluster.
+// Impact is what one power loss does to the clients of the given cluster, at worst over a few seeds.
 type Impact struct {
 	// Failure is the state whose servers lose power: that without a zone, or else that without a broker.
 	Failure Failure       `json:"state"`
@@ -35,6 +35,9 @@ const (
 	peakLength, peakMessages, peakBytes = sim.Second, 10_000, 100e6
 	// quietRate is the load before and after it, with which the downtime is measured.
 	quietRate = 40
+
+	// otherSeeds repeat the run, because with one seed a periodic flush can come just before the failure.
+	otherSeeds = 2
 )
 
 // measureImpact cuts the power of the servers that are down in a state, while the cluster takes a rate.
@@ -55,22 +58,27 @@ func (s *search) measureImpact(ctx context.Context, rate float64) (*Impact, erro
 	sc.Drain.Quiet = 20 * sim.Second
 
 	s.bench.Close() // its memory
-	f, err := runner.Run(ctx, runner.Options{Scenarios: []*scenarios.Scenario{&sc}, Jobs: 1, Plain: true, Brief: true})
+	f, err := runner.Run(ctx, runner.Options{Scenarios: []*scenarios.Scenario{&sc}, OtherSeeds: otherSeeds, Jobs: 1, Plain: true, Brief: true})
 	if err != nil || f.Results[0].Verdict == result.Invalid {
 		return nil, err
 	}
 
-	r := f.Results[0]
-	downtime := impact.MeasureSides(r)
-	return &Impact{Failure: s.failure, Lost: r.Metrics["lost"], WriteDowntime: capAtRepair(downtime.Writes), ReadDowntime: capAtRepair(downtime.Reads)}, nil
+	worst := &Impact{Failure: s.failure}
+	for _, r := range f.Results[0].WithOtherSeeds() {
+		downtime := impact.MeasureSides(r)
+		worst.Lost = max(worst.Lost, r.Metrics["lost"])
+		worst.WriteDowntime = longer(worst.WriteDowntime, downtime.Writes)
+		worst.ReadDowntime = longer(worst.ReadDowntime, downtime.Reads)
+	}
+	return worst, nil
 }
 
-// capAtRepair returns result.Never for a downtime that only the repair ended, because the length of the failure is arbitrary.
-func capAtRepair(downtime result.Number) result.Number {
-	if downtime.Cmp(result.Seconds(int64(failureLength))) >= 0 {
+// longer returns the longer of two downtimes. One that only the repair ended is result.Never, because the length of the failure is arbitrary.
+func longer(a, b result.Number) result.Number {
+	if a.IsNever() || b.Cmp(result.Seconds(int64(failureLength))) >= 0 {
 		return result.Never
 	}
-	return downtime
+	return max(a, b)
 }
 
 // shapeLoad returns the streams with a light load that rises to a rate just before the failure.
