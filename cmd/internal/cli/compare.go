@@ -42,6 +42,7 @@ func (a *app) compareCommand() *cobra.Command {
 				"and so does a cluster that no longer works or has gone. Problems that both have do not, unless they have grown."),
 		Example: `  mqsim compare --against origin/main... docker-compose.yml
   mqsim compare --against HEAD deploy scenarios --out run-junit=junit.xml
+  mqsim compare --against HEAD prod --set workload.producerRate=40000
   mqsim run primary-crash -f baseline -o new.json
   mqsim compare baseline.json new.json --changed --budget p99=10%`,
 		Args: func(c *cobra.Command, args []string) error {
