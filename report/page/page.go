@@ -46,17 +46,6 @@ func Live() string {
 	return strings.Replace(text("index.html"), `data-engine="http"`, `data-engine="live"`, 1)
 }
 
-// Static is the page of a static site, whose engine has some size in bytes. It names all its modules, which a browser would
-// otherwise find one round trip after the other.
-func Static(engineSize int) string {
-	var links strings.Builder
-	for _, name := range withImports("main.js", map[string]bool{}) {
-		fmt.Fprintf(&links, "<link rel=\"modulepreload\" href=\"%s\">\n", name)
-	}
-	engine := fmt.Sprintf(`data-engine="wasm" data-engine-size="%d"`, engineSize)
-	return strings.NewReplacer(`data-engine="http"`, engine, "</head>", links.String()+"</head>").Replace(text("index.html"))
-}
-
 // Offline is the page in one text that needs no network, no server and no engine: it plays the runs of a result file in "en" or
 // "zh". The file is the key "results" of a JSON object, whose key "seeds" has the findings of other seeds.
 func Offline(result []byte, lang string) string {
@@ -64,28 +53,22 @@ func Offline(result []byte, lang string) string {
 	html = strings.Replace(html, `<link rel="stylesheet" href="style.css">`, "<style>"+text("style.css")+"</style>", 1)
 	data := strings.ReplaceAll(string(result), "<", `\u003c`) // within strings only: JSON has none elsewhere
 	return strings.Replace(html, `<script type="module" src="main.js"></script>`,
-		`<script type="application/json" id="mqsim-result">`+data+"</script>\n<script>(() => {\n\"use strict\";\n"+joined("main.js")+"})();</script>", 1)
+		`<script type="application/json" id="mqsim-result">`+data+"</script>\n<script>(() => {\n\"use strict\";\n"+joined("main.js", map[string]bool{})+"})();</script>", 1)
 }
 
 // joined is a module after those that it imports, as one script. Top-level names differ over all modules.
-func joined(name string) string {
-	var out strings.Builder
-	for _, module := range withImports(name, map[string]bool{}) {
-		out.WriteString(exported.ReplaceAllString(imported.ReplaceAllString(text(module), ""), ""))
-	}
-	return out.String()
-}
-
-// withImports lists a module after all that it imports, except for those that have been seen.
-func withImports(name string, seen map[string]bool) (modules []string) {
+func joined(name string, seen map[string]bool) string {
 	if seen[name] {
-		return nil
+		return ""
 	}
 	seen[name] = true
-	for _, m := range imported.FindAllStringSubmatch(text(name), -1) {
-		modules = append(modules, withImports(m[1], seen)...)
+	var out strings.Builder
+	code := text(name)
+	for _, m := range imported.FindAllStringSubmatch(code, -1) {
+		out.WriteString(joined(m[1], seen))
 	}
-	return append(modules, name)
+	out.WriteString(exported.ReplaceAllString(imported.ReplaceAllString(code, ""), ""))
+	return out.String()
 }
 
 func text(name string) string { return string(files()[name].Data) }

@@ -212,9 +212,8 @@ func (e *Engine) storeFirstTask(ctx context.Context, stored map[string]any) erro
 	return nil
 }
 
-// pageInto adds the page, told that its engine is in the browser, and the glossary.
+// pageInto adds the page, told that its engine is in the browser and how large it is, and the glossary.
 func pageInto(files map[string][]byte) error {
-	const charset = `<meta charset="utf-8">`
 	files["glossary.json"], _ = json.Marshal(study.Terms()) // texts always encode
 	return fs.WalkDir(page.Files(), ".", func(name string, d fs.DirEntry, err error) error {
 		if err != nil || d.IsDir() {
@@ -222,7 +221,8 @@ func pageInto(files map[string][]byte) error {
 		}
 		text, err := fs.ReadFile(page.Files(), name)
 		if name == "index.html" {
-			text = bytes.Replace([]byte(page.Static(len(files[engineFile]))), []byte(charset), []byte(charset+"\n"+policy), 1)
+			text = bytes.Replace(text, []byte(`data-engine="http"`), fmt.Appendf(nil, `data-engine="wasm" data-engine-size="%d"`, len(files[engineFile])), 1)
+			text = bytes.Replace(text, []byte(`<meta charset="utf-8">`), []byte("<meta charset=\"utf-8\">\n"+policy), 1)
 		}
 		files[name] = text
 		return err

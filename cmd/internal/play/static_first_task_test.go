@@ -103,8 +103,6 @@ func TestFirstTaskNeedsNoEngine(t *testing.T) {
 		}
 		sendFiles(files)(w, r)
 	}))
-	modules := b.Do(`performance.getEntriesByType('resource').map(r => r.name).filter(name => name.endsWith('.js')).sort()`)
-	require.Equal(t, modules, b.Do(`[...document.querySelectorAll('[rel=modulepreload]')].map(link => link.href).sort()`))
 
 	for _, step := range []struct{ button, head string }{
 		{suggestion, "Acknowledged, but lost"}, {suggestion, "Nothing is lost"}, {"#switch-0-0", "lost: no consumer ever processes message B"},

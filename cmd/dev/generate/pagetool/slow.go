@@ -1,9 +1,11 @@
 package main
 
 import (
+	"context"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
+	"time"
 
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp"
@@ -16,6 +18,9 @@ const (
 	slowLatency        = 150 // ms
 )
 
+// slowLimit ends a measurement that has stalled. It is enough to download the whole engine from both hosts.
+const slowLimit = 10 * time.Minute
+
 // sinceOpening is an expression for the time and the bytes since the navigation began. A file counts once it is complete.
 const sinceOpening = painted + `.then(() => {
 	const files = [...performance.getEntriesByType('navigation'), ...performance.getEntriesByType('resource')];
@@ -26,6 +31,10 @@ const sinceOpening = painted + `.then(() => {
 // timeSlowLink prints how soon the first task of the static site in dir gets to its loss and to its ending, if the learner skips
 // every animation. Both hosts speak HTTP/1.1, and each has a port of its own, so nothing is cached.
 func timeSlowLink(b *tab, dir string) error {
+	ctx, cancel := context.WithTimeout(b.ctx, slowLimit)
+	defer cancel()
+	b.ctx = ctx
+
 	if _, err := chromedp.Call(b.ctx, network.Enable, network.EnableParams{}); err != nil {
 		return err
 	}
