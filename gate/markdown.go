@@ -57,7 +57,6 @@ func (m *markdownPage) write() {
 
 	m.writeHeading()
 	m.writeReasons()
-	m.writeList(selectNotes(false))
 	m.writeChanges()
 	writeSome(m, sections, func(shown []section) {
 		for i := range shown {
@@ -65,6 +64,7 @@ func (m *markdownPage) write() {
 		}
 	})
 	m.writeRows()
+	m.writeList(selectNotes(false))
 
 	if lines := m.acceptances(); len(lines) > 0 {
 		m.writeBlock(i18n.Sprintf(m.lang, "If that is intended, add this to %s:", layout.Code("mqsim-accepted.txt")))
@@ -123,7 +123,7 @@ func (m *markdownPage) writeReasons() {
 
 	add("❌", m.listFailures())
 	add("❌", slices.DeleteFunc(m.listWorseFigures(), func(r reason) bool { return !r.isTabulated })) // writeRows has the others
-	add("⚠️", wordDoubts(slices.DeleteFunc(m.notJudged(warning), func(n NotJudged) bool { // the changed lines have a mark of their own
+	add("⚠️", wordDoubts(slices.DeleteFunc(m.notJudged(warning), func(n NotJudged) bool {            // the changed lines have a mark of their own
 		return n.Reason == NotSimulated && len(n.Keys) > 0 && m.isUnsimulatedEdit(n.Scenario, n.Keys[0])
 	})))
 	add("✅", m.listProblems(solved, Problem.isGain))

@@ -19,9 +19,9 @@ func lossInCase(name string, was, is int64, class Class) Figure {
 
 func TestASystemHasItsWorstCaseOnEachSide(t *testing.T) {
 	for want, figures := range map[string][]Figure{
-		"❌ 90 (was 40)": {lossInCase("a", 40, 40, figureUnchanged), lossInCase("b", 0, 90, Regression)},
-		"✅ 10 (was 40)": {lossInCase("a", 40, 0, Improvement), lossInCase("b", 10, 10, figureUnchanged)},
-		"40":            {lossInCase("a", 40, 40, figureUnchanged), lossInCase("b", 0, 5, Regression)},
+		"❌ 90 (was&nbsp;40)": {lossInCase("a", 40, 40, figureUnchanged), lossInCase("b", 0, 90, Regression)},
+		"✅ 10 (was&nbsp;40)": {lossInCase("a", 40, 0, Improvement), lossInCase("b", 10, 10, figureUnchanged)},
+		"40":                 {lossInCase("a", 40, 40, figureUnchanged), lossInCase("b", 0, 5, Regression)},
 	} {
 		c := &Comparison{Verdict: "ok", Benchmarks: []Benchmark{{Scenario: "shop", System: "kafka", Figures: figures}}}
 		assert.Contains(t, c.Markdown("en", false, CommentLimit), "\n| kafka | "+want+" |\n")
@@ -40,9 +40,9 @@ func TestARateGetsNoTickWithOfflinePartitionsOrBesideANewProblem(t *testing.T) {
 		return c.Markdown("en", false, CommentLimit)
 	}
 
-	assert.Contains(t, render(0), "| ✅ 300/s (was 100/s) | ✅ 200/s (was 100/s) |")
-	assert.Contains(t, render(4), "| ✅ 300/s (was 100/s) | 200/s (was 100/s)<br>4 partitions or queues offline |")
-	assert.Contains(t, render(0, Problem{Scenario: "shop", System: "kafka", Class: Regression}), "| 300/s (was 100/s) | 200/s (was 100/s) |")
+	assert.Contains(t, render(0), "| ✅ 300/s (was&nbsp;100/s) | ✅ 200/s (was&nbsp;100/s) |")
+	assert.Contains(t, render(4), "| ✅ 300/s (was&nbsp;100/s) | 200/s (was&nbsp;100/s)<br>4 partitions or queues offline |")
+	assert.Contains(t, render(0, Problem{Scenario: "shop", System: "kafka", Class: Regression}), "| 300/s (was&nbsp;100/s) | 200/s (was&nbsp;100/s) |")
 }
 
 func TestAChangeThatIsNotSimulatedStandsAmongTheChangedLines(t *testing.T) {

@@ -5,6 +5,7 @@ package benchtable
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/layout"
@@ -55,18 +56,19 @@ const (
 type style struct {
 	signs  map[Mark]string
 	escape func(string) string
+	keep   func(string) string // lets no line break within a former value
 }
 
 // Text returns the table for a terminal, in the language en or zh. Its lines need layout.Release.
 func (t *Table) Text(lang string) *layout.Table {
-	grid := t.layOut(lang, style{map[Mark]string{Worse: "✗ ", Better: "✓ "}, func(text string) string { return text }})
+	grid := t.layOut(lang, style{map[Mark]string{Worse: "✗ ", Better: "✓ "}, func(text string) string { return text }, layout.Keep})
 	grid.Rule = "─"
 	return grid
 }
 
 // Markdown returns the table with cells in Markdown, in which names stay text.
 func (t *Table) Markdown(lang string) *layout.Table {
-	return t.layOut(lang, style{map[Mark]string{Worse: "❌ ", Better: "✅ "}, layout.Escape})
+	return t.layOut(lang, style{map[Mark]string{Worse: "❌ ", Better: "✅ "}, layout.Escape, strings.NewReplacer(" ", "&nbsp;").Replace})
 }
 
 func (t *Table) layOut(lang string, st style) *layout.Table {
@@ -108,7 +110,7 @@ func (f Figure) word(unit result.Unit, lang string, st style) string {
 
 	text := layout.Keep(st.signs[f.Mark] + wordValue(f.Value, unit, digits).In(lang))
 	if f.Was != nil {
-		text = cmp.Or(text, "-") + " " + layout.Keep(i18n.Sprintf(lang, "(was %s)", wordValue(f.Was, unit, digits)))
+		text = cmp.Or(text, "-") + " " + st.keep(i18n.Sprintf(lang, "(was %s)", wordValue(f.Was, unit, digits)))
 	}
 	if text != "" && !f.Note.IsZero() {
 		text += "\n"

@@ -30,5 +30,5 @@ c              -                0    until repair                       -
 `, layout.Release(text.String()))
 
 	require.NoError(t, table.Markdown("en").Markdown(&markdown))
-	assert.Contains(t, strings.Join(strings.Fields(markdown.String()), " "), `| a\|\*b\* | 6 | ❌ 1,750 (was 0) | - | 55,300/s<br>&lt;note&gt; |`)
+	assert.Contains(t, strings.Join(strings.Fields(markdown.String()), " "), `| a\|\*b\* | 6 | ❌ 1,750 (was&nbsp;0) | - | 55,300/s<br>&lt;note&gt; |`)
 }

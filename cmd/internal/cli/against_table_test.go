@@ -39,7 +39,7 @@ func TestAScenarioHasOneRowForEachSystem(t *testing.T) {
 	filetree.CommitAll(t, ".")
 	start.Replacing("duration: 3s", "duration: 8s").Write(t, ".") // the rates stay as they are, and are shown all the same
 	requireGate(t, args, codeFail, `(?s:\A### ❌ .*\*\*pay: kafka\*\*.*#### What has changed.*pay.yaml.*faults.* 3s \| 8s .*)`+head+
-		`\| kafka \| 0 \| ❌ [78]\S* s \(was [23]\S* s\) \| .* \| [1-9]\S*/s \| 0/s.*\n\| rabbitmq `)
+		`\| kafka \| 0 \| ❌ [78]\S* s \(was&nbsp;[23]\S*&nbsp;s\) \| .* \| [1-9]\S*/s \| 0/s.*\n\| rabbitmq `)
 }
 
 func readHistory(t *testing.T, flags string) map[string]float64 {
