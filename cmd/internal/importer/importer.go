@@ -119,6 +119,13 @@ func Read(files []File, opt Options) (inv *Inventory, err error) {
 	return inv, err
 }
 
+// CopyWith returns a copy of the cluster that opens further files with other options. Read has to give the same result with those.
+func (c *Cluster) CopyWith(opt Options) *Cluster {
+	out := *c
+	out.origin.options = opt
+	return &out
+}
+
 // CheckSize returns the problem of a file that has more values than Read accepts. It does not parse the file.
 func CheckSize(f File) scenarios.Problems {
 	var n source.Notes

@@ -210,23 +210,64 @@ func hasServers(c *importer.Cluster) bool {
 
 // attachParts adds files that describe only topics, queues or clients to the deployment of their broker, if there is just one.
 func (s *search) attachParts() {
-	for _, part := range s.serverless {
-		switch owners := s.findOwners(part.Clusters[0].Model); len(owners) {
-		case 0:
-			s.deployments = append(s.deployments, part)
-		case 1:
-			s.extend(owners[0], part.files)
-		default:
-			files := slices.Clone(part.files)
-			for _, name := range citedFiles(part.Clusters) { // such as those of profiles
-				files = appendFile(files, name)
-			}
-			for _, o := range part.Clusters[0].Reading.Unread {
-				files = appendFile(files, o.At.File)
-			}
-			s.leaveGroupOut(cmp.Or(part.Clusters[0].At.File, part.files[0].Name), files, i18n.T(unplaced))
+	for _, parts := range groupByBroker(s.serverless) {
+		model := parts[0].Clusters[0].Model
+		if len(s.findOwners(model)) == 0 { // the first gets assumed servers
+			s.deployments, parts = append(s.deployments, parts[0]), parts[1:]
+		}
+
+		if owners := s.findOwners(model); len(owners) == 1 {
+			s.join(owners[0], parts)
+			continue
+		}
+		for _, part := range parts {
+			s.leavePartOut(part)
 		}
 	}
+}
+
+// groupByBroker groups deployments by the broker of their first cluster, and keeps their order.
+func groupByBroker(all []*deployment) (groups [][]*deployment) {
+	for _, d := range all {
+		i := slices.IndexFunc(groups, func(group []*deployment) bool { return group[0].Clusters[0].Model == d.Clusters[0].Model })
+		if i < 0 {
+			groups = append(groups, []*deployment{d})
+		} else {
+			groups[i] = append(groups[i], d)
+		}
+	}
+	return groups
+}
+
+// leavePartOut notes the files of a part that could belong to several deployments.
+func (s *search) leavePartOut(part *deployment) {
+	files := slices.Clone(part.files)
+	for _, name := range citedFiles(part.Clusters) { // such as those of profiles
+		files = appendFile(files, name)
+	}
+	for _, o := range part.Clusters[0].Reading.Unread {
+		files = appendFile(files, o.At.File)
+	}
+	s.leaveGroupOut(cmp.Or(part.Clusters[0].At.File, part.files[0].Name), files, i18n.T(unplaced))
+}
+
+// join adds parts to a deployment, and returns those that it took. Each reading takes all files again, so they are tried together,
+// and in halves if that fails.
+func (s *search) join(d *deployment, parts []*deployment) []*deployment {
+	var files []importer.File
+	for _, part := range parts {
+		files = append(files, part.files...)
+	}
+
+	if half := len(parts) / 2; half > 0 {
+		if _, err := s.memo.Read(slices.Concat(d.files, files), s.opt); err != nil {
+			return slices.Concat(s.join(d, parts[:half]), s.join(d, parts[half:]))
+		}
+	}
+	if len(files) == 0 || !s.extend(d, files) {
+		return nil
+	}
+	return parts
 }
 
 // findOwners returns the deployments that have a cluster of a broker.

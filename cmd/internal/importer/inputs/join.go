@@ -37,16 +37,20 @@ func FindAll(dirs []string, passed []importer.File, opt importer.Options, memo *
 		return slices.ContainsFunc(searches, func(s *search) bool { return s.hasRead(f.Name) })
 	}
 	rest := slices.DeleteFunc(slices.Clone(passed), isRead)
-	if inv, err := memo.Read(rest, opt); err == nil && offer(searches, rest, inv.Clusters) {
-		rest = nil
+	if inv, err := memo.Read(rest, opt); err == nil && len(inv.Clusters) > 0 && !slices.ContainsFunc(inv.Clusters, hasServers) {
+		if taken := offer(searches, []*deployment{{files: rest, Inventory: *inv}}); len(taken) > 0 {
+			rest = nil
+		}
 	}
 
 	for _, s := range searches {
 		s.dropParts(joined)
-		s.serverless = slices.DeleteFunc(s.serverless, func(part *deployment) bool {
-			isOrphan := len(s.findOwners(part.Clusters[0].Model)) == 0
-			return isOrphan && offer(searches, part.files, part.Clusters)
-		})
+		for _, parts := range groupByBroker(s.serverless) {
+			if len(s.findOwners(parts[0].Clusters[0].Model)) == 0 {
+				taken := offer(searches, parts)
+				s.serverless = slices.DeleteFunc(s.serverless, func(part *deployment) bool { return slices.Contains(taken, part) })
+			}
+		}
 	}
 
 	var all []Found
@@ -117,20 +121,14 @@ func (s *search) dropParts(joined []importer.File) {
 	s.strays = slices.DeleteFunc(s.strays, func(name string) bool { return hasJoined(importer.File{Name: name}) })
 }
 
-// offer adds files that describe only topics, queues or clients to each directory's only deployment of their broker.
-// It reports whether one took them.
-func offer(searches []*search, files []importer.File, parts []*importer.Cluster) (isTaken bool) {
-	if len(parts) == 0 || slices.ContainsFunc(parts, hasServers) {
-		return false
-	}
-
+// offer adds parts of one broker to each directory's only deployment of that broker, and returns those that were taken.
+func offer(searches []*search, parts []*deployment) (taken []*deployment) {
 	for _, s := range searches {
-		owners := s.findOwners(parts[0].Model)
-		if len(owners) == 1 && s.extend(owners[0], files) {
-			isTaken = true
+		if owners := s.findOwners(parts[0].Clusters[0].Model); len(owners) == 1 {
+			taken = append(taken, s.join(owners[0], parts)...)
 		}
 	}
-	return isTaken
+	return taken
 }
 
 // isSameFile compares the names first, because an absolute path costs a system call.

@@ -51,11 +51,11 @@ func (m *Memo) Read(files []importer.File, opt importer.Options) (*importer.Inve
 	}
 	m.readings[key] = r
 
-	// Callers rename clusters and add to their readings.
+	// Callers rename clusters and add to their readings. What a cluster looks up later has to come from the caller's tree.
 	own := *r.inventory
 	own.Clusters = nil
 	for _, c := range r.inventory.Clusters {
-		own.Clusters = append(own.Clusters, new(*c))
+		own.Clusters = append(own.Clusters, c.CopyWith(opt))
 	}
 	return &own, r.err
 }
