@@ -37,6 +37,10 @@ func listChangedKeys(was, is auditrecord.VolumeID) []string {
 // keepsData reports whether the data survives the change of one name. Some can change in one direction.
 func keepsData(key string, before, after auditrecord.VolumeID) bool {
 	was, is := before[key], after[key]
+	hasOneProject := (before[auditrecord.Project] == "") != (after[auditrecord.Project] == "") // two are compared under their own key
+	if key == "volume" && hasOneProject && !mayBeEqual(spellVolume(before), spellVolume(after)) {
+		return false
+	}
 	if mayBeEqual(was, is) || (auditrecord.IsQualifier(key) && (was == "" || is == "")) {
 		return true
 	}
@@ -66,6 +70,15 @@ func keepsData(key string, before, after auditrecord.VolumeID) bool {
 		return is == "" && after != nil
 	}
 	return false
+}
+
+// spellVolume returns the name of a Compose volume with that of the folder which Compose prefixes, if that is known.
+func spellVolume(v auditrecord.VolumeID) string {
+	folder, isFolder := strings.CutSuffix(v[auditrecord.Project], "/")
+	if !isFolder || folder == "." {
+		return v["volume"]
+	}
+	return folder + strings.TrimPrefix(v["volume"], auditrecord.Unknown)
 }
 
 // spellNames returns some names of a volume as KEY=NAME,KEY=NAME.

@@ -380,9 +380,14 @@ func (p *clusterPair) noteEarlierBaseline(why i18n.Text) i18n.Text {
 // compareManaged reports the topics and durable queues whose resources were removed, because their operator then deletes them.
 func (p *clusterPair) compareManaged() {
 	was, is := p.base.Record, p.now.Record
+	before, after := groupStorage(was), groupStorage(is)
 	problem := Problem{Scenario: p.name.Scenario, System: p.name.System, Class: Regression}
 	for _, name := range slices.Sorted(maps.Keys(was.Declared)) {
-		if _, stays := is.Declared[name]; was.Declared[name] && !stays && is.WithObjections { // an audit before 0.6.0 records neither
+		isManaged, isNamed := is.Declared[name]
+		resource := owner{auditrecord.Resource, name}
+		isOnlyNamed := !isManaged && before[resource].servers > 0 && after[resource].servers == 0 // such as by a script or an application
+
+		if was.Declared[name] && (!isNamed || isOnlyNamed) && is.WithObjections { // an audit before 0.6.0 records neither
 			stream := Run{Scenario: p.name.Scenario, System: "streams." + name, path: p.name.path}
 			problem.Topics, problem.Failures = append(problem.Topics, name), append(problem.Failures, "deleted:"+name)
 			problem.acceptance = append(problem.acceptance, stream.removal())
