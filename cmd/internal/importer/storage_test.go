@@ -29,3 +29,19 @@ func TestQualifiersOfTheBrokersStorage(t *testing.T) {
 		require.Equal(t, []string{c.want}, found, c.text)
 	}
 }
+
+// With indices for keys, a further element would seem to replace the resources of those after it.
+func TestTheElementsOfASetAreItsInstanceKeys(t *testing.T) {
+	const topics = "variable \"topics\" {\ntype = set(string)\ndefault = [\"audit\", \"orders\"]\n}\n" +
+		"resource \"kafka_topic\" \"t\" {\nfor_each = var.topics\nname = each.key\nreplication_factor = 3\n}\n"
+	inv, err := Read([]File{{"main.tf", []byte(fmt.Sprintf(mskCluster, "") + "\n" + topics)}}, Options{})
+	require.NoError(t, err)
+
+	instances := map[string]string{}
+	for _, s := range inv.Clusters[0].Reading.Storage {
+		if s.Stream != "" {
+			instances[s.Stream] = s.Volumes[0]["instance"]
+		}
+	}
+	require.Equal(t, map[string]string{"audit": `kafka_topic.t["audit"]`, "orders": `kafka_topic.t["orders"]`}, instances)
+}

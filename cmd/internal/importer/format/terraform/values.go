@@ -214,6 +214,10 @@ func (m *Module) instances(b *hclsyntax.Block) (out []map[string]cty.Value, know
 		if known {
 			for it := elements.ElementIterator(); it.Next(); {
 				name, value := it.Element()
+				isListOfNames := name.Type() == cty.Number && value.Type() == cty.String
+				if isListOfNames && b.Type != "dynamic" { // a resource or a module takes no list, so a variable's type has made it a set
+					name = value
+				}
 				out = append(out, map[string]cty.Value{"each": cty.ObjectVal(map[string]cty.Value{"key": name, "value": value})})
 			}
 		}
