@@ -46,9 +46,8 @@ func keepsData(key string, before, after auditrecord.VolumeID) bool {
 	}
 
 	switch key {
-	case auditrecord.Project: // "./" is the checkout, whose name can be the one that the other side writes out
-		isWrittenOut := (was == "./" && !strings.HasSuffix(is, "/")) || (is == "./" && !strings.HasSuffix(was, "/"))
-		return isWrittenOut || mayBeEqual(strings.TrimSuffix(was, "/"), strings.TrimSuffix(is, "/"))
+	case auditrecord.Project:
+		return isSameProject(was, is)
 	case auditrecord.Folder, "directory":
 		isRelative := before[auditrecord.Folder] != "" && after[auditrecord.Folder] != ""
 		return isRelative && path.Join(before[auditrecord.Folder], before["directory"]) == path.Join(after[auditrecord.Folder], after["directory"])
@@ -60,6 +59,19 @@ func keepsData(key string, before, after auditrecord.VolumeID) bool {
 		})
 	case auditrecord.Formerly:
 		return true
+	}
+	return after != nil && isUpdatedInPlace(key, was, is)
+}
+
+// isSameProject compares the names of Compose projects. "./" is the checkout, whose name can be the one that the other side writes out.
+func isSameProject(was, is string) bool {
+	isWrittenOut := (was == "./" && !strings.HasSuffix(is, "/")) || (is == "./" && !strings.HasSuffix(was, "/"))
+	return isWrittenOut || mayBeEqual(strings.TrimSuffix(was, "/"), strings.TrimSuffix(is, "/"))
+}
+
+// isUpdatedInPlace reports whether Terraform's provider keeps a managed cluster when an argument changes in this direction.
+func isUpdatedInPlace(key, was, is string) bool {
+	switch key {
 	case auditrecord.KafkaVersion: // the provider replaces an MSK cluster for a downgrade,
 		return models.CompareVersions(is, was) >= 0
 	case auditrecord.StorageMode: // and to leave tiered storage
@@ -67,7 +79,7 @@ func keepsData(key string, before, after auditrecord.VolumeID) bool {
 	case auditrecord.KMSKey:
 		return is == auditrecord.DefaultKey
 	case "encryption_at_rest_kms_key_arn", "kms_key_id", "subnet_ids": // computed arguments keep their value when they are removed
-		return is == "" && after != nil
+		return is == ""
 	}
 	return false
 }

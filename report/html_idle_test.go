@@ -20,10 +20,14 @@ var downBar = lazyregexp.New(`class="gap(?: part)? down" style="left:([\d.]+)%;w
 // The red part of the bar of reads is as long as the read downtime of the table, also where no message waited for a consumer.
 func TestTheBarOfReadsAgreesWithTheTable(t *testing.T) {
 	for name, keys := range map[string]string{
-		"writes are down":           "systems: {kafka: {version: '4.4'}}\nfaults: [{at: 5s, duration: 20s, action: kill, selector: primary}]",
-		"messages are lost":         "systems: {kafka: {version: '4.4', producer: {acks: 1}}}\nfaults: [{at: 5s, duration: 20s, action: partition, selector: primary}]",
-		"a follower fails unseen":   "systems: {rabbitmq: {version: '4.3', nodes: 3, queue: {x-queue-type: quorum}}}\nfaults: [{at: 5s, duration: 20s, action: kill, selector: replica}]",
-		"consumers have their work": "systems: {kafka: {version: '4.4', consumer: {process: 200ms, max.poll.records: 1}}}\nfaults: [{at: 15s, duration: 20s, action: kill, selector: primary}]",
+		"writes are down": "systems: {kafka: {version: '4.4'}}\n" +
+			"faults: [{at: 5s, duration: 20s, action: kill, selector: primary}]",
+		"messages are lost": "systems: {kafka: {version: '4.4', producer: {acks: 1}}}\n" +
+			"faults: [{at: 5s, duration: 20s, action: partition, selector: primary}]",
+		"a follower fails unseen": "systems: {rabbitmq: {version: '4.3', nodes: 3, queue: {x-queue-type: quorum}}}\n" +
+			"faults: [{at: 5s, duration: 20s, action: kill, selector: replica}]",
+		"consumers have their work": "systems: {kafka: {version: '4.4', consumer: {process: 200ms, max.poll.records: 1}}}\n" +
+			"faults: [{at: 15s, duration: 20s, action: kill, selector: primary}]",
 	} {
 		t.Run(name, func(t *testing.T) {
 			sc, problems := scenarios.Load("bars.yaml", []byte("name: bars\nduration: 40s\nworkload: {partitionsPerTopic: 1, producerRate: 10}\n"+keys))

@@ -47,7 +47,8 @@ func TestFewerCPUsFailUntilTheyAreAccepted(t *testing.T) {
 	require.NotContains(t, c.Benchmarks[0].Assumed, "cpu.cores")
 
 	data, _ = os.ReadFile("c.md")
-	require.Regexp(t, `(?s)falls by [45]\d %.*compose.yml:\d.*\| rabbitmq \| ❌ .*    ./compose.yml rabbitmq.cpu=0.01\n.*<details>.*CPU of n1.*\(assumed\)`, string(data))
+	require.Regexp(t, `(?s)falls by [45]\d %.*compose.yml:\d.*\| rabbitmq \| ❌ .*`+
+		`    ./compose.yml rabbitmq.cpu=0.01\n.*<details>.*CPU of n1.*\(assumed\)`, string(data))
 
 	files{"c.json": "", "c.md": ""}.Write(t, ".")
 	requireGate(t, "HEAD . --budget sustainable_throughput=70% --lang zh", codeOK, `可持续吞吐量.*\n.*\n +rabbitmq +\S+/s +（原为 \S+/s）`)

@@ -88,7 +88,8 @@ func TestAllCommandsGiveADeploymentOneThroughput(t *testing.T) {
 			sys := decodeFile[capacity.Report](t, out+"/capacity.json").Systems[0]
 			assert.Equal(t, c.partitions, sys.Setup.Partitions)
 
-			requireGate(t, "HEAD . --out json="+out+"/compare.json --out capacity-benchmark-action="+out+"/history.json", codeOK, `throughput is measured with an assumed load`)
+			requireGate(t, "HEAD . --out json="+out+"/compare.json --out capacity-benchmark-action="+out+"/history.json", codeOK,
+				`throughput is measured with an assumed load`)
 			figures := decodeFile[gate.Comparison](t, out+"/compare.json").Benchmarks[0].Figures
 			history := decodeFile[[]struct {
 				Value float64

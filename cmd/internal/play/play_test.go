@@ -120,6 +120,7 @@ func TestPastStays(t *testing.T) {
 }
 
 func TestRefusals(t *testing.T) {
+	const misspelt = "kafka.brokrs: unknown key (did you mean brokers?)"
 	type inEnglish struct {
 		Line, Column int
 		Text         string
@@ -131,7 +132,7 @@ func TestRefusals(t *testing.T) {
 		`{"scenario": "free-kafka", "systems": ["kafka"], "only": "x"}`:                                          {Text: `there is no system "x" (available: kafka)`},
 		`{"scenario": "free-kafka", "edits": [{}]}`:                                                              {Text: "change 1 is neither a fault nor a setting"},
 		`{"scenario": "free-kafka", "edits": [{"fault": {"action": "kill", "at": 1}}]}`:                          {Text: "fault 1: an action and a target are required"},
-		`{"scenario": "free-kafka", "edits": [{"set": {"key": "kafka.brokrs", "value": 5}}]}`:                    {Text: "kafka.brokrs: unknown key (did you mean brokers?)"},
+		`{"scenario": "free-kafka", "edits": [{"set": {"key": "kafka.brokrs", "value": 5}}]}`:                    {Text: misspelt},
 		`{"yaml": "name: x\nduration: 60s\nworkload: {producerRate: 50}\nsystems: {kafka: {version: \"1.9\"}}"}`: {Line: 4, Column: 28, Text: ""},
 	} {
 		a, f := ask(t, request)

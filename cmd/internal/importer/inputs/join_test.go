@@ -21,12 +21,15 @@ func TestPassedFilesJoinTheirCluster(t *testing.T) {
 		declared           []int // the number of topics or queues of each cluster
 		remaining          int
 	}{
-		"a file that is asked for":   {operator, []string{"cluster"}, []string{"orders/queue.yaml"}, []int{1}, 0},
-		"its folder":                 {operator, []string{"cluster", "orders"}, nil, []int{1}, 0},
-		"a file within the folder":   {operator, []string{"."}, []string{"orders/queue.yaml"}, []int{1}, 0},
-		"topics of two environments": {[]string{"a/compose.yaml", compose, "b/compose.yaml", compose, "x/y/t.txt", topics}, []string{"a", "b"}, []string{"x/y/t.txt"}, []int{1, 1}, 0},
-		"a missing mount":            {[]string{"a/compose.yaml", mounting, "x/y/server.properties", properties}, []string{"a"}, []string{"x/y/server.properties"}, []int{0}, 0},
-		"another cluster":            {[]string{"a/compose.yaml", compose, "b/server.properties", properties}, []string{"a"}, []string{"b/server.properties"}, []int{0}, 1},
+		"a file that is asked for": {operator, []string{"cluster"}, []string{"orders/queue.yaml"}, []int{1}, 0},
+		"its folder":               {operator, []string{"cluster", "orders"}, nil, []int{1}, 0},
+		"a file within the folder": {operator, []string{"."}, []string{"orders/queue.yaml"}, []int{1}, 0},
+		"topics of two environments": {[]string{"a/compose.yaml", compose, "b/compose.yaml", compose, "x/y/t.txt", topics},
+			[]string{"a", "b"}, []string{"x/y/t.txt"}, []int{1, 1}, 0},
+		"a missing mount": {[]string{"a/compose.yaml", mounting, "x/y/server.properties", properties},
+			[]string{"a"}, []string{"x/y/server.properties"}, []int{0}, 0},
+		"another cluster": {[]string{"a/compose.yaml", compose, "b/server.properties", properties},
+			[]string{"a"}, []string{"b/server.properties"}, []int{0}, 1},
 	} {
 		opt := optionsFor(c.tree...)
 		var passed []importer.File
