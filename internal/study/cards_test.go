@@ -14,6 +14,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/scenarios"
 )
 
 // Each paragraph exists in both languages, quotes the same figures in both, and is short enough to be said aloud.
@@ -252,11 +253,27 @@ func TestAnkiExport(t *testing.T) {
 	require.Equal(t, Path("")[0].Text.Zh, rows[0][1])
 }
 
+// listLibrarySystems returns a line for each scenario of the library, with its systems and their brokers.
+func listLibrarySystems(t *testing.T) string {
+	var list strings.Builder
+	for _, entry := range scenarios.Library() {
+		s, problems := entry.Load()
+		require.Empty(t, problems)
+		list.WriteString(entry.Name)
+		for _, system := range s.Systems {
+			list.WriteString(" " + system.Name + "=" + system.Model)
+		}
+		list.WriteString("\n")
+	}
+	return list.String()
+}
+
 func TestFilesAreGenerated(t *testing.T) {
 	for file, want := range map[string]string{
 		"../../docs/glossary.md":        Glossary(),
 		"../../docs/notes.md":           Notes(),
 		"../../scenarios/questions.txt": strings.Join(IDs(), "\n") + "\n",
+		"data/systems.txt":              listLibrarySystems(t),
 	} {
 		if testflag.Update() {
 			require.NoError(t, os.WriteFile(file, []byte(want), 0o644))

@@ -2,12 +2,12 @@ package study
 
 import (
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/study/course"
 	"github.com/mqsim/mqsim/result"
-	"github.com/mqsim/mqsim/scenarios"
 )
 
 // This file decides which run and which picture support an answer for a choice of brokers. No broker, or "", stands for all.
@@ -96,7 +96,7 @@ func (c *Card) sharesScenario(broker string) bool {
 // chosenSystems returns those of a scenario's systems that run one of the chosen brokers.
 func (c *Card) chosenSystems(scenario string, systems, brokers []string) []string {
 	chosen := c.BrokersAmong(brokers...)
-	if len(chosen) == len(c.brokers) { // the choice excludes nothing, which saves loading the scenario
+	if len(chosen) == len(c.brokers) { // the choice excludes nothing
 		return slices.Clone(systems)
 	}
 	return slices.DeleteFunc(systemsOf(scenario, chosen), func(name string) bool { return !slices.Contains(systems, name) })
@@ -104,22 +104,21 @@ func (c *Card) chosenSystems(scenario string, systems, brokers []string) []strin
 
 // systemsOf returns the systems of a library scenario that run one of the brokers.
 func systemsOf(scenario string, brokers []string) (names []string) {
-	for _, system := range librarySystems()[scenario]() {
-		if slices.Contains(brokers, system.Model) {
-			names = append(names, system.Name)
+	for system := range strings.FieldsSeq(librarySystems()[scenario]) {
+		if name, broker, _ := strings.Cut(system, "="); slices.Contains(brokers, broker) {
+			names = append(names, name)
 		}
 	}
 	return names
 }
 
-// librarySystems has for each library scenario a function that loads its systems on first use.
-var librarySystems = sync.OnceValue(func() map[string]func() []*scenarios.System {
-	out := map[string]func() []*scenarios.System{}
-	for _, entry := range scenarios.Library() {
-		out[entry.Name] = sync.OnceValue(func() []*scenarios.System {
-			s, _ := entry.Load() // a test sees to it that every shipped file loads
-			return s.Systems
-		})
+// librarySystems has the systems of each library scenario, as NAME=BROKER. They are stored, because loading the scenarios
+// would take longer than the rest of an export. TestFilesAreGenerated writes the file.
+var librarySystems = sync.OnceValue(func() map[string]string {
+	out := map[string]string{}
+	for line := range strings.Lines(read("systems.txt")) {
+		scenario, systems, _ := strings.Cut(line, " ")
+		out[scenario] = systems
 	}
 	return out
 })

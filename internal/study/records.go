@@ -9,7 +9,7 @@ import (
 
 //go:embed data/kafka.txt data/rocketmq.txt data/rabbitmq.txt data/general.txt
 //go:embed data/claims.txt data/concepts.txt data/errors.txt data/figures.txt data/subjects.txt
-//go:embed data/drawn.txt data/glossary.txt
+//go:embed data/drawn.txt data/glossary.txt data/systems.txt
 var data embed.FS
 
 // read returns a file of the data folder.
