@@ -19,7 +19,10 @@ import {seek, play, resumeAt} from './clock.js';
 // start, and why says so. go: play on. rewritten: its file has changed. Where the engine was slow, a preview with less load comes first.
 export async function showRun(request, signal, {keep = false, why = '', go = false, fresh = false, rewritten = false} = {}) {
   if (smallClusterOf(request)) return openFree(request, signal, keep);
-  if (request !== page.steps.now) page.steps.add(request);
+  // The next click builds on a change that is still under way, but not on another run that is still to be opened.
+  const addStep = () => request !== page.steps.now && page.steps.add(request);
+  const dropStep = () => request === page.steps.now && request !== page.asked && page.steps.drop();
+  if (!fresh) addStep();
   const began = performance.now();
   const scenario = scenarioOf(request);
   const wanted = {...request, systems: systemsFor(request)};
@@ -31,8 +34,9 @@ export async function showRun(request, signal, {keep = false, why = '', go = fal
     // The address names the clusters, so that it shows them at any width. A file may have others by the next reload.
     const path = lessonAddress(request) || (await linkOf(answer.redacted ?? (scenario.file ? request : wanted)));
     signal.throwIfAborted();
-    const waitsAtEvent = begun && page.beats.some(b => b.stop === page.t); // of the preview; the full run has it at another time
-    const earlier = waitsAtEvent ? addressNow().params : {};
+    addStep();
+    const waitsAtStop = begun && (page.t >= page.end || page.beats.some(b => b.stop === page.t)); // the full run has it at another time
+    const earlier = waitsAtStop ? addressNow().params : {};
     const place = {...earlier, ...arrive(path)};
     if (!begun) {
       if (!same || edited) Object.assign(page, {asking: false, guess: null, revealed: false});
@@ -72,15 +76,14 @@ export async function showRun(request, signal, {keep = false, why = '', go = fal
     if (works(answer)) return await show(answer);
     refuse(answer);
   } catch (e) {
-    if (!signal.aborted && request !== page.asked) page.steps.drop();
+    if (!signal.aborted) dropStep();
     throw e;
   }
 
-  const isShown = request === page.asked;
-  if (!isShown) page.steps.drop();
+  dropStep();
   changes();
   measure();
-  if (!isShown) await completePreview(signal);
+  if (request !== page.asked) await completePreview(signal);
 }
 
 /**

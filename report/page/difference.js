@@ -16,11 +16,12 @@ function deliveryRate({result}) {
 
 /** @param {Run} run */
 function medianLatency({result}) {
-  const ms = 1000 * (result.metrics.p50 ?? 0);
+  if (typeof result.metrics.p50 !== 'number') return undefined; // no message was acknowledged
+  const ms = 1000 * result.metrics.p50;
   return ms < 10 ? fixed(ms, ms < 1 ? 2 : 1) + ' ms' : lasting(ms / 1000);
 }
 
-/** @type {[name: string, figure: (run: Run) => string][]} The most important first. */
+/** @type {[name: string, figure: (run: Run) => string | undefined][]} The most important first. */
 const FIGURES = [
   [msg('lost messages'), harmFigure('lost')],
   [msg('expired or deleted messages'), harmFigure('expired')],
@@ -51,7 +52,7 @@ export function differences(before, after) {
   const pairs = after.map(run => [before.find(r => r.name === run.name), run]).filter(pair => pair.every(run => run && !run.invalidity));
   const changed = FIGURES.flatMap(([name, figure]) =>
     pairs
-      .filter(([old, run]) => figure(old) !== figure(run))
+      .filter(([old, run]) => figure(old) && figure(run) && figure(old) !== figure(run))
       .map(([old, run]) => say('%s: %s', run.title, `${say(name)} ${figure(old)} → ${figure(run)}`)),
   );
 

@@ -3,7 +3,7 @@ import {say} from './words.js';
 import {page, theDialog, tell} from './page.js';
 import {scenarioNow, systemsFor, systemsOf, carryOver} from './clusters.js';
 import {load, showAgain} from './router.js';
-import {showRun, completePreview, change} from './asking.js';
+import {showRun, completePreview} from './asking.js';
 import {changes, measure} from './view.js';
 
 /** @import {Problem} from './panels.js' */
@@ -84,8 +84,20 @@ async function refreshFiles() {
 
   const systems = carryOver(after.systems, before.systems);
   const edits = page.asked.edits.filter((/** @type {any} */ e) => !e.system || after.systems.some((/** @type {any} */ s) => s.name === e.system));
-  const why = say('%s has changed.', after.file);
-  await change({...page.asked, scenario: after.name, systems, edits}, {keep: true, rewritten: true, why});
+  await load(signal => showRewritten({...page.asked, scenario: after.name, systems, edits}, after.file, signal));
+}
+
+/**
+ * Runs a file that has changed. If what was added by clicking no longer fits, the file runs as it is, so that no older version stays.
+ * @param {any} request
+ * @param {string} file
+ * @param {AbortSignal} signal
+ */
+async function showRewritten(request, file, signal) {
+  const fits = !request.edits.length || !(await checkRequest(request, signal)).problems.length;
+  signal.throwIfAborted();
+  const why = fits ? say('%s has changed.', file) : say('%s has changed. Your changes on this page no longer fit it, so they were removed.', file);
+  await showRun(fits ? request : {...request, edits: []}, signal, {keep: true, rewritten: true, why});
 }
 
 /** Follows the edits of the files that mqsim play was started with, for as long as the page is open. */

@@ -83,6 +83,9 @@ export async function requestOf(hash) {
   } catch {
     throw new Refusal(msg('This link is incomplete or corrupted.'));
   }
-  if (request === null || typeof request !== 'object' || !(request.scenario || request.yaml)) throw new Refusal(msg('This link is incomplete or corrupted.'));
-  return {edition: 1, ...request, v: 1, edits: Array.isArray(request.edits) ? request.edits : []};
+  const edits = Array.isArray(request?.edits) ? request.edits : [];
+  const namesRun = request?.scenario || request?.yaml;
+  const isWhole = namesRun && Array.isArray(request.systems ?? []) && edits.every(Boolean);
+  if (!isWhole) throw new Refusal(msg('This link is incomplete or corrupted.'));
+  return {edition: 1, ...request, v: 1, edits};
 }

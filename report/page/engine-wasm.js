@@ -117,8 +117,11 @@ export class WasmEngine {
     return stored || awaitEngine().then(() => this.runner.call('catalogue'));
   }
 
-  cards(broker = '') {
-    return this.stored(broker ? `cards-${broker}.json` : 'cards.json');
+  async cards(broker = '') {
+    const name = broker ? `cards-${broker}.json` : 'cards.json';
+    const cards = await this.stored(name);
+    if (!cards) throw new TypeError(name); // as fetch does when a download fails; the engine cannot replace this file
+    return cards;
   }
 
   /** @type {(question: string, broker: string) => Promise<any>} */

@@ -1,6 +1,6 @@
 // panels.js: the page's dialogs: the settings of a system, the scenario as YAML, sharing and help.
 import {say, msg, local} from './words.js';
-import {theDialog, make, button} from './page.js';
+import {page, theDialog, make, button} from './page.js';
 import {settingName} from './deeds.js';
 
 /** @typedef {{line: number, column: number, text: any}} Problem a reason why the engine refuses a request */
@@ -132,7 +132,7 @@ function copyButton(read, className) {
 /**
  * Shows the scenario, which can be edited.
  * @param {string} text
- * @param {(text: string, refused: (problems: Problem[]) => void) => void} run closes the dialog, unless it calls refused
+ * @param {(text: string, refused: (problems: Problem[]) => void) => Promise<void>} run closes the dialog, unless it calls refused
  */
 export function openYaml(text, run) {
   const area = make('textarea', {value: yamlDraft.of === text ? yamlDraft.text : text, id: 'yaml-text', spellcheck: false, ariaLabel: 'YAML'});
@@ -151,7 +151,11 @@ export function openYaml(text, run) {
     showProblems(area, problems, []);
     area.focus();
   };
-  const again = Object.assign(button(say('Run scenario'), () => run(area.value, refused), 'go'), {id: 'run-yaml'});
+  const submit = async () => {
+    await run(area.value, refused);
+    if (page.asked.yaml === yamlDraft.text) yamlDraft = {of: '', text: ''};
+  };
+  const again = Object.assign(button(say('Run scenario'), submit, 'go'), {id: 'run-yaml'});
   const discard = Object.assign(button(say('Discard my edits'), restore, 'go'), {id: 'discard-yaml'});
   area.oninput = noteEdit;
   noteEdit();

@@ -6,7 +6,7 @@
 //   q, broker             the search in a list
 //   round, answer, chose  the brokers of a round of practice; the position of the item whose answer is shown; the choice on a claim
 import {say} from './words.js';
-import {page, $, tell} from './page.js';
+import {page, $, tell, theDialog} from './page.js';
 import {Refusal, requestOf} from './edits.js';
 import {drawFailure} from './failure.js';
 import {menu} from './menu.js';
@@ -145,6 +145,7 @@ function showAddress(destination, go) {
   const {path, params} = destination;
   stop();
   menu.close();
+  theDialog().close(); // it belongs to the screen that Back leaves
   const work = async (/** @type {AbortSignal} */ signal) => {
     page.catalogue ??= await page.engine.catalogue();
     $('library').hidden = !page.engine.canPlay && page.catalogue.scenarios.length < 2;

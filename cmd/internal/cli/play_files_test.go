@@ -78,6 +78,11 @@ func TestPlayFollowsTheUsersFiles(t *testing.T) {
 	require.Equal(t, "RabbitMQ", b.list(".room h2"))
 	require.Contains(t, b.do(`mqsimPlay.yaml()`), "action: pause")
 
+	// The file outranks a click that no longer fits it.
+	write("a.yaml", "6s", "3s")
+	b.awaitText("#expectations", "was 30")
+	b.awaitText("#changes", "no longer fit it")
+
 	b.do(`mqsimPlay.go('#scenarios')`)
 	titles := []string{first + ": My cluster", second + ": My cluster", "short: My cluster", "Longer: My cluster", "Its own"}
 	require.Equal(t, strings.Join(titles, " | "), b.list("#home .picks:first-of-type .pick"))

@@ -44,6 +44,12 @@ func TestTheScreenOfARun(t *testing.T) {
 			{"YAML", (*tab).mistypeYAML},
 			{"settings", (*tab).mistypeSetting},
 			{"menu", (*tab).readFaultMenu},
+			{"change while leaving", (*tab).changeWhileLeaving},
+			{"leaving the YAML", (*tab).leaveYAML},
+			{"end of a preview", (*tab).endDuringPreview},
+			{"no latency", (*tab).compareWithoutLatency},
+			{"damaged links", (*tab).openDamagedLinks},
+			{"failed cards", (*tab).retryCards},
 			{"Chinese tabs", (*tab).readChineseTabs},
 		} {
 			b.t.Run(part.name, func(t *testing.T) {
