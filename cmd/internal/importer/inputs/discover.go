@@ -127,6 +127,8 @@ func (s *search) finish() Found {
 			s.notRead(name, i18n.T(unplaced))
 		}
 	}
+	s.forgetOthersResources()
+
 	found := s.found
 	for _, d := range s.deployments {
 		for _, c := range d.Clusters {
@@ -149,6 +151,24 @@ func (s *search) finish() Found {
 		found.Inventory.Warnings = append(found.Inventory.Warnings, scenarios.Problem{File: o.At.File, Line: 1, Col: 1, Text: text})
 	}
 	return found
+}
+
+// forgetOthersResources keeps a cluster from asking for the files that the kustomization of another one lists. Overlays give their clusters
+// the same name, so the importer takes the topics of one for those of all.
+func (s *search) forgetOthersResources() {
+	isListed := map[string]bool{}
+	for _, d := range s.deployments {
+		for _, f := range d.included {
+			isListed[filepath.Clean(f.Name)] = true
+		}
+	}
+
+	for _, d := range s.deployments {
+		isOfOther := func(o importer.Omission) bool { return isListed[filepath.Clean(o.At.File)] && !d.hasRead(o.At.File) }
+		for _, c := range d.Clusters {
+			c.Reading.Unread = slices.DeleteFunc(slices.Clone(c.Reading.Unread), isOfOther)
+		}
+	}
 }
 
 const unplaced i18n.Msg = "the deployment to which this belongs was not determined; pass it together with the files of its cluster"

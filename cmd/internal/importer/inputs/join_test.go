@@ -1,6 +1,8 @@
 package inputs
 
 import (
+	"path/filepath"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -51,5 +53,22 @@ func TestPassedFilesJoinTheirCluster(t *testing.T) {
 			}
 		}
 		require.Equal(t, c.declared, declared, name)
+	}
+}
+
+func TestAnOverlayDoesNotAskForTheQueuesOfAnother(t *testing.T) {
+	for listed, wanted := range map[string][]string{", queue.yaml": nil, "": {"queue.yaml"}} {
+		found, err := Find(".", optionsFor("README.md", "", "base/cluster.yaml", rabbitCluster, "base/kustomization.yaml", "resources: [cluster.yaml]",
+			"dev/kustomization.yaml", "resources: [../base]",
+			"prod/kustomization.yaml", "resources: [../base"+listed+"]", "prod/queue.yaml", rabbitQueue))
+		require.NoError(t, err)
+
+		var asked []string
+		for _, o := range found.Clusters[0].Reading.Unread {
+			if !o.Assumed && !slices.Contains(asked, filepath.Base(o.Name)) {
+				asked = append(asked, filepath.Base(o.Name))
+			}
+		}
+		require.Equal(t, wanted, asked, listed)
 	}
 }
