@@ -219,9 +219,13 @@ func (ch *Change) alignUnnamed() {
 
 	ch.Is = new(*is)
 	ch.Is.origin.keepsUnnamed = true
-	ch.Is.Undeclared = was.Undeclared
-	if len(was.Declared) == 0 {
+	switch {
+	case was.origin.defaultType.Value != is.origin.defaultType.Value: // that is a change of those queues, and no assumption
+		ch.Is.Undeclared = Stream{Settings: []Value{is.origin.defaultType}}
+	case len(was.Declared) == 0:
 		ch.Is.Undeclared = Stream{Settings: was.Settings[models.Queue], Policy: was.Settings[models.Policy]}
+	default:
+		ch.Is.Undeclared = was.Undeclared
 	}
 }
 

@@ -90,3 +90,16 @@ func TestAnUpgradeOfTheBrokersLeavesTheClients(t *testing.T) {
 	ch = AlignAssumptions(readState(t, cluster("2.8.1"), producer), readState(t, cluster("3.9.0"), producer))
 	require.Equal(t, []string{"1", ""}, []string{value(ch.Was, "acks"), value(ch.Was, "enable.idempotence")})
 }
+
+func TestTheFirstDeclaredQueueHidesNoChangeOfTheDefaultType(t *testing.T) {
+	const (
+		node  = looseNode + "default_queue_type = "
+		queue = `definitions.json
+{"queues": [{"vhost": "/", "name": "orders", "durable": true, "arguments": {"x-queue-type": "quorum"}}]}`
+	)
+	for _, kind := range []string{"quorum", "classic"} {
+		ch := AlignAssumptions(readState(t, node+"quorum\n"), readState(t, node+kind+"\n", queue))
+		require.True(t, ch.Is.KeepsUnnamed())
+		require.Equal(t, kind, valueOf(ch.Is.Undeclared.Settings, "x-queue-type"))
+	}
+}

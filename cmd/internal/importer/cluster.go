@@ -245,7 +245,8 @@ func (r *clusterReader) clusters() []*Cluster {
 		c.defaults()
 		c.fillOrigins()
 		r.traceToValues(c)
-		c.Reading.Servers, c.origin = serversOf(machines), origin{checks: r.checks, cluster: k.cluster, machines: machines}
+		c.Reading.Servers = serversOf(machines)
+		c.origin.checks, c.origin.cluster, c.origin.machines = r.checks, k.cluster, machines
 		c.Reading.Storage = r.listStorage(k.model, k.cluster, machines)
 		r.locate(machines, c)
 		c.Name, c.Title = entryName(k.cluster, k.model, out), title(k.cluster, k.model, machines)

@@ -463,6 +463,7 @@ func (k *rabbitCluster) queues() {
 	if it := k.all.Find("default_queue_type"); it != nil {
 		usual = cmp.Or(k.r.native.QueueType(&source.Tree{Text: it.Value, At: it.At}), usual)
 	}
+	k.origin.defaultType = k.findDefaultType(usual)
 	k.checkPolicyKeys(usual)
 	for _, p := range b.Policies {
 		p.Match("")
@@ -479,7 +480,7 @@ func (k *rabbitCluster) queues() {
 		}
 	}
 	if len(b.Queues) == 0 {
-		k.unnamed(usual)
+		k.unnamed()
 		k.declareExchanges()
 		return
 	}
@@ -604,18 +605,22 @@ func (k *rabbitCluster) section(s models.Section, list source.Items, kind string
 	return out
 }
 
-// unnamed is for clusters whose files name no queue: one of the type that clients get who ask for none, and one more for
-// each policy that applies to some names only.
-func (k *rabbitCluster) unnamed(kind string) {
-	why := i18n.T("assumed: applications choose the type when they declare a queue")
-	at := source.Place{}
+// findDefaultType returns the type of queue that clients get who ask for none. usual is that of the nodes' configuration.
+func (k *rabbitCluster) findDefaultType(usual string) Value {
+	v := Value{Name: "x-queue-type", Value: usual, Why: i18n.T("assumed: applications choose the type when they declare a queue")}
 	if it := k.all.Find("default_queue_type"); it != nil {
-		at, why = it.At, result.Text{}
+		v.At, v.Why = it.At, result.Text{}
 	}
 	if vhosts := source.SortedKeys(k.r.Out.Definitions.DefaultTypes); len(vhosts) > 0 && k.r.Out.Definitions.DefaultTypes[vhosts[0]] != "" {
-		kind, at, why = k.r.Out.Definitions.DefaultTypes[vhosts[0]], k.r.Out.Definitions.At, result.Text{}
+		v.Value, v.At, v.Why = k.r.Out.Definitions.DefaultTypes[vhosts[0]], k.r.Out.Definitions.At, result.Text{}
 	}
-	k.Settings[models.Queue] = k.typed(kind, at, why)
+	return v
+}
+
+// unnamed is for clusters whose files name no queue: one of the default type, and one more for each policy that applies to some names only.
+func (k *rabbitCluster) unnamed() {
+	kind := k.origin.defaultType.Value
+	k.Settings[models.Queue] = k.typed(kind, k.origin.defaultType.At, k.origin.defaultType.Why)
 	if kind == "stream" {
 		k.Settings[models.ConsumerSection] = []Value{{Name: "prefetch", Value: "100", Why: i18n.T("assumed; streams need one")}}
 	}

@@ -31,6 +31,7 @@ type origin struct {
 
 	// What AlignAssumptions needs besides.
 	policies         string // see describePolicies
+	defaultType      Value  // of RabbitMQ's queues
 	sharesOwnFactors bool   // see AssumesOwnFactors
 	keepsUnnamed     bool   // see KeepsUnnamed
 }
