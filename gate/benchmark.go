@@ -80,7 +80,7 @@ func (c *Comparison) tabulate() {
 		case rates != nil && len(rates.Assumed) > 0:
 			b.Assumed = rates.Assumed
 			b.Notes = append(b.Notes, i18n.Textf("The rates rest on guesses, so trust their change more than their values; %s.", rates.Setup))
-		case !p.differsInRates():
+		case p.base != nil && !p.differsInRates():
 			b.Notes = append(b.Notes, i18n.T("The rates were not measured, because nothing that decides them has changed."))
 		}
 		c.Benchmarks = append(c.Benchmarks, b)

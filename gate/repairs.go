@@ -22,8 +22,9 @@ func (p *clusterPair) reportGuesses() {
 }
 
 // repairsFile reports whether the new audit has read a file that had an error in the baseline. Defaults stood in for its settings there.
+// If another file has changed too, the audits have to be compared all the same.
 func (p *clusterPair) repairsFile() bool {
-	return slices.ContainsFunc(p.base.Reading.Unread, func(item auditrecord.Item) bool {
+	return p.now.Source.BesideRepair == "" && slices.ContainsFunc(p.base.Reading.Unread, func(item auditrecord.Item) bool {
 		name := path.Base(item.Name.En)
 		isFile := func(file string) bool { return path.Base(file) == name }
 		isNowRead := slices.ContainsFunc(p.now.Reading.Files, isFile) && len(p.now.findUnread(item)) == 0
@@ -34,6 +35,12 @@ func (p *clusterPair) repairsFile() bool {
 // reportRepair names the findings of a cluster whose baseline could not be read. Its files may always have had them.
 func (c *Comparison) reportRepair(now auditedCluster) {
 	c.clusters = append(c.clusters, &clusterPair{Comparison: c, name: now.run(), now: &now})
+
+	if file := now.Source.BesideRepair; file != "" {
+		why := i18n.Textf("its files had errors, so the change of %s cannot be judged; repair them in a change of their own", file)
+		c.decline(now.run(), notAudited, nil, why, now.run().exemption("new"))
+		return
+	}
 
 	n := len(now.Findings)
 	c.decline(now.run(), newCluster, nil, i18n.Pluralf(n, "its files had errors, so there is nothing to compare with; the cluster now has %d finding",

@@ -23,6 +23,8 @@ func TestARepairIsNotBlamedForWhatItUncovers(t *testing.T) {
 	}
 	reads := func(c *auditedCluster) { c.Reading.Files = []string{"kafka.yaml"} }
 
+	editsAnother := func(c *auditedCluster) { c.Source.BesideRepair = "compose.yml" }
+
 	for name, c := range map[string]struct {
 		base, now     edits
 		verdict, line string
@@ -30,6 +32,7 @@ func TestARepairIsNotBlamedForWhatItUncovers(t *testing.T) {
 		"a single server becomes a cluster": {edits{servers(1), halt}, edits{servers(3), halt, split}, "ok", "not fully recover; the baseline was a single server"},
 		"a cluster grows":                   {edits{servers(2), halt}, edits{servers(3), halt, split}, "regression", "not fully recover"},
 		"a broken file is read":             {edits{failsAt("kafka.yaml")}, edits{reads, find("no-volume", false)}, "ok", "now has 1 finding"},
+		"another file has changed too":      {edits{failsAt("kafka.yaml")}, edits{reads, editsAnother, find("no-volume", false)}, "regression", "no-volume"},
 		"a missing file is added":           {edits{failsAt("compose.yml")}, edits{reads, find("no-volume", false)}, "regression", "no-volume"},
 	} {
 		comparison := CompareAudits(auditWith(c.base), auditWith(c.now))
@@ -38,4 +41,16 @@ func TestARepairIsNotBlamedForWhatItUncovers(t *testing.T) {
 		require.Equal(t, c.verdict, comparison.Verdict, "%s\n%s", name, &b)
 		require.Contains(t, strings.Join(strings.Fields(b.String()), " "), c.line, name)
 	}
+}
+
+// The defaults that stood in for a broken file gave rates that the cluster never had.
+func TestARepairHasNoFormerRates(t *testing.T) {
+	cluster := auditedCluster{Name: "shop", Model: "kafka", Record: &auditrecord.Record{}, Findings: []auditrecord.Finding{{ID: "defect", Healthy: true}}}
+	c := &Comparison{}
+	c.reportRepair(cluster)
+	c.AddThroughput([]auditrecord.Throughput{{Name: "shop", Model: "kafka", Base: makeRates(0, 200, 100), New: makeRates(0, 20, 10)}}, nil)
+	c.Enforce(nil, true)
+
+	require.Equal(t, "ok", c.Verdict)
+	require.Contains(t, c.Markdown("en", false, CommentLimit), "| kafka | 20/s | 10/s |")
 }

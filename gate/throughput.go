@@ -29,10 +29,15 @@ func (c *Comparison) AddThroughput(list []auditrecord.Throughput, budgets []Budg
 		i := slices.IndexFunc(list, func(t auditrecord.Throughput) bool {
 			return t.Path == p.now.Source.Path && t.Name == p.now.Name && t.Model == p.now.Model
 		})
-		if i >= 0 {
-			p.throughput = &list[i]
-			p.compareThroughput(budget)
+		if i < 0 {
+			continue
 		}
+
+		p.throughput = &list[i]
+		if p.base == nil { // after a repair, the former rates are those of the defaults that stood in for a file
+			p.throughput.Base = nil
+		}
+		p.compareThroughput(budget)
 	}
 	c.conclude(c.regressed(), "regression")
 }
@@ -51,21 +56,33 @@ func (p *clusterPair) compareThroughput(budget Budget) {
 	case isExplained && !sustains(t.New):
 	case !t.Unmeasured.IsZero():
 		p.decline(p.name, notAudited, nil, i18n.Textf("the sustainable throughput could not be measured: %s", t.Unmeasured), p.name.exemption(sustainable))
-	case t.Base == nil || t.New == nil:
+	case t.New == nil:
+	case t.Base == nil:
+		p.warnOfOverload(newCluster, "the cluster does not sustain the stated load of %s")
 	case !sustains(t.Base) && !sustains(t.New):
 		p.decline(p.name, InvalidRuns, nil, i18n.Textf("neither side sustains any rate: %s", t.New.States[0].Limit))
 	case !p.reportOverload(keys):
 		p.reportFall(keys, budget)
-		p.warnOfOldOverload()
+		p.warnOfOverload(InvalidRuns, "neither side sustains the stated load of %s")
 	}
 }
 
-// warnOfOldOverload says that a deployment's stated load guards nothing, because the baseline did not carry it either.
-func (p *clusterPair) warnOfOldOverload() {
+// warnOfOverload says that a deployment does not carry its stated load, where no baseline that did can make that a regression.
+func (p *clusterPair) warnOfOverload(reason Doubt, why i18n.Msg) {
 	is := p.throughput.New
-	if p.now.Record.Scenario == "" && is.States[0].Value < is.Load {
-		p.decline(p.name, InvalidRuns, nil, i18n.Textf("neither side sustains the stated load of %s", wordRate(is.Load)))
+	for state := range is.States {
+		if !p.now.isOfScenario() && isOverloaded(is, state) {
+			p.decline(p.name, reason, nil, inState(state, i18n.Textf(why, wordRate(is.Load))))
+			return
+		}
 	}
+}
+
+// isOverloaded reports whether a cluster cannot carry its load in a state. To take no writes at all while a broker is down is no
+// overload but an outage, which can be intended.
+func isOverloaded(r *auditrecord.Rates, state int) bool {
+	rate := r.States[state].Value
+	return rate < r.Load && (state == 0 || rate > 0)
 }
 
 func sustains(r *auditrecord.Rates) bool { return r != nil && r.States[0].Value > 0 }
@@ -105,14 +122,13 @@ func (p *clusterPair) addRateKeys() (keys, unjudged []Difference) {
 	return append(own, audited...), unjudged
 }
 
-// reportOverload fails a cluster that newly cannot carry the load that its files state. To take no writes at all while a broker
-// is down is no overload but an outage, which can be intended.
+// reportOverload fails a cluster that newly cannot carry the load that its files state.
 func (p *clusterPair) reportOverload(keys []Difference) bool {
 	was, is := p.throughput.Base, p.throughput.New
 	problem := Problem{Class: Regression, metric: sustainable, isFinal: true}
-	for i, rate := range is.States {
+	for i := range is.States {
 		carried := was.States[i].Value > 0 && was.States[i].Value >= was.Load && was.States[i].Offline == 0
-		if carried && rate.Value < is.Load && (i == 0 || rate.Value > 0) {
+		if carried && isOverloaded(is, i) {
 			problem.Failures = append(problem.Failures, auditrecord.States[i])
 		}
 	}

@@ -31,6 +31,8 @@ type Source struct {
 	IsUnfixed bool
 	// IsRepaired says that it has no counterpart because its files had errors at the revision.
 	IsRepaired bool
+	// BesideRepair is a file of it that had no error at the revision, and has changed. That change is no part of a repair.
+	BesideRepair string
 	// Guesses are the assumptions that it and its counterpart have taken from each other, and that a reader should check.
 	Guesses []result.Text
 	// Changed is what the importer does not read, and what differs between the sides. For a cluster of the revision without a

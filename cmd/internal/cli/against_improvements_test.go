@@ -57,6 +57,20 @@ func TestARepairOfErrorsPassesAndNamesTheFindings(t *testing.T) {
 	}
 }
 
+func TestARepairHidesNoChangeOfAnotherFile(t *testing.T) {
+	testflag.Long(t)
+	const (
+		cluster = "apiVersion: rabbitmq.com/v1beta1\nkind: RabbitmqCluster\nmetadata: {name: bus}\n" +
+			"spec: {image: 'rabbitmq:4.1', replicas: 3, resources: {limits: {cpu: 20m}}}\n"
+		queue = "apiVersion: rabbitmq.com/v1beta1\nkind: Queue\nmetadata: {name: o}\nspec: {name: orders, rabbitmqClusterReference: {name: bus}}\n"
+	)
+	bus := files{"bus.yaml": cluster, "orders.yaml": queue}
+	t.Chdir(filetree.NewRepository(t, bus.Replacing("{name: o}", "{name: o")))
+
+	bus.Replacing("replicas: 3", "replicas: 1").Write(t, ".")
+	requireGate(t, "HEAD .", codeFail, "^INCOMPLETE.*\n.*the change of bus.yaml cannot be judged")
+}
+
 // readStatedLoad returns the paths and flags with which the manual states a load. All its pages must agree.
 func readStatedLoad(t *testing.T) (args string) {
 	t.Helper()

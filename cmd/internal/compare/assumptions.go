@@ -43,3 +43,22 @@ func (s *side) failedToRead(c *importer.Cluster) bool {
 	isOwn := func(file string) bool { return file == c.At.File || slices.Contains(c.Reading.Files, file) }
 	return slices.ContainsFunc(s.refused, isOwn) || len(findUnreadable(s, c)) > 0
 }
+
+// findEditBesideRepair returns a changed file of a cluster that the revision had without an error; "" if there is none.
+func (ch *Change) findEditBesideRepair(c *gatedCluster) string {
+	base := ch.base
+	wasSound := func(file string) bool {
+		if c.pair != nil {
+			return slices.Contains(listFiles(c.pair.Cluster), file)
+		}
+		isUnread := slices.ContainsFunc(base.unread, func(o importer.Omission) bool { return o.At.File == file })
+		return base.has(file) && !isUnread && !slices.Contains(base.faulty, file)
+	}
+
+	for _, file := range listFiles(c.Cluster) {
+		if c.Scenario == "" && wasSound(file) && ch.hasChanged(file) {
+			return file
+		}
+	}
+	return ""
+}

@@ -73,7 +73,7 @@ func (ch *Change) auditSides(ctx context.Context) (*gatedAudits, error) {
 				c.source.IsUnfixed = extent == auditrecord.Unfixed
 			}
 		}
-		audits = collectSides(base, before, after, current)
+		audits = ch.collectSides(before, after, current)
 		if !audits.needFixes() {
 			break
 		}
@@ -123,12 +123,15 @@ func (g *gatedAudits) needFixes() bool {
 }
 
 // collectSides returns both sides for the gate. A cluster that could not be read or audited at the revision is not new, but repaired.
-func collectSides(base *side, before, after []*gatedCluster, current *audit.Report) *gatedAudits {
+func (ch *Change) collectSides(before, after []*gatedCluster, current *audit.Report) *gatedAudits {
 	for _, c := range after {
 		if c.pair != nil && c.pair.audit == nil {
 			c.pair, c.source.IsRepaired = nil, true
-		} else if c.pair == nil && base.failedToRead(c.Cluster) {
+		} else if c.pair == nil && ch.base.failedToRead(c.Cluster) {
 			c.source.IsRepaired = true
+		}
+		if c.source.IsRepaired || (c.pair != nil && len(c.pair.Reading.Unread) > 0) {
+			c.source.BesideRepair = ch.findEditBesideRepair(c)
 		}
 	}
 
@@ -139,7 +142,9 @@ func collectSides(base *side, before, after []*gatedCluster, current *audit.Repo
 
 // auditWorkTree simulates the clusters that have changed, or all. The gate keeps the outline of an equal one, so that no report changes its verdict.
 func (ch *Change) auditWorkTree(ctx context.Context, after []*gatedCluster) (*audit.Report, error) {
-	isJudged := func(c *gatedCluster) bool { return !c.isEqual && (!c.isNewInScenario() || ch.base.failedToRead(c.Cluster)) }
+	isJudged := func(c *gatedCluster) bool {
+		return !c.isEqual && (!c.isNewInScenario() || ch.base.failedToRead(c.Cluster))
+	}
 	chosen := slices.DeleteFunc(slices.Clone(after), func(c *gatedCluster) bool { return !isJudged(c) && !ch.opt.showsAudits() })
 	var clusters []*importer.Cluster
 	for _, c := range chosen {

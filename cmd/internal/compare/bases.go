@@ -11,17 +11,18 @@ import (
 // deleted, its base counts as a deployment, and would otherwise be taken for what the overlay has become.
 func (ch *Change) addFormerBases() {
 	base, now := ch.base, ch.now
-	hasChanged := func(name string) bool {
-		was, err := base.reading.Open(name)
-		is, _ := now.reading.Open(name) // it was read before
-		return err != nil || !bytes.Equal(was, is)
-	}
-
 	known := slices.Clone(base.paths)
 	for i, c := range now.clusters {
 		isKustomization := strings.HasPrefix(filepath.Base(now.paths[i]), "kustomization.")
-		if isKustomization && !slices.Contains(known, now.paths[i]) && !slices.ContainsFunc(c.Reading.Files, hasChanged) {
+		if isKustomization && !slices.Contains(known, now.paths[i]) && !slices.ContainsFunc(c.Reading.Files, ch.hasChanged) {
 			base.clusters, base.paths = append(base.clusters, new(*c)), append(base.paths, now.paths[i])
 		}
 	}
+}
+
+// hasChanged reports whether a file that was read in the work tree is new, or differs from the revision's.
+func (ch *Change) hasChanged(name string) bool {
+	was, err := ch.base.reading.Open(name)
+	is, _ := ch.now.reading.Open(name) // it was read before
+	return err != nil || !bytes.Equal(was, is)
 }

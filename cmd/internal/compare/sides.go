@@ -33,12 +33,18 @@ type side struct {
 	loadSets   []string              // the sets that state the load of deployments
 	// refused are the files that could not be read, and err has the problems that leave a path without a result.
 	refused []string
+	faulty  []string // those of refused at which an error points
 	err     error
 	bugs    error // of mqsim
 }
 
 func (s *side) noteFailure(err error, files ...string) {
 	s.err, s.refused = errors.Join(s.err, err), append(s.refused, files...)
+
+	problems, _ := errors.AsType[scenarios.Problems](err)
+	for _, p := range problems {
+		s.faulty = append(s.faulty, p.File)
+	}
 }
 
 // pathEscapes keeps a path one word of a line of --accept.

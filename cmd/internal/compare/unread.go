@@ -57,12 +57,23 @@ func findUnreadChanges(base, now *side, was, is *importer.Cluster) (changes []au
 
 	for _, old := range before {
 		isListed := func(u unreadItem) bool { return isEqual(old, u) || old.hasFileOf(u) }
-		isRead := func(c *importer.Cluster) bool { return slices.Contains(c.Reading.Files, old.At.File) }
+		isRead := func(c *importer.Cluster) bool { return slices.Contains(listFiles(c), old.At.File) }
 		if !old.Assumed && !slices.ContainsFunc(after, isListed) && !slices.ContainsFunc(now.clusters, isRead) {
 			add(old, i18n.Textf("%s was not read, and has been removed or no longer concerns the cluster", old.Name), "removed")
 		}
 	}
 	return changes
+}
+
+// listFiles returns the files that were read for a cluster. Its Reading lacks a chart's templates that only declare topics or queues.
+func listFiles(c *importer.Cluster) []string {
+	files := slices.Clone(c.Reading.Files)
+	for _, s := range c.Declared {
+		if s.At.File != "" && !slices.Contains(files, s.At.File) {
+			files = append(files, s.At.File)
+		}
+	}
+	return files
 }
 
 // findUnreadable returns what the work tree newly cannot read in the files that defined the servers of a cluster which it lacks.
