@@ -193,10 +193,11 @@ func (c *Comparison) judgeCluster(base, now auditedCluster) {
 		p.compareFacts(&now, &base, Improvement)
 	}
 	p.compareUnread()
-	p.declineEdits()
 	p.compareUnplayed()
+	beforeStorage := len(c.Audited)
 	p.compareManaged()
 	p.compareStorage()
+	losesStorage := len(c.Audited) > beforeStorage
 	shrinks := p.compareMargins()
 	p.compareEffects(breaks || shrinks)
 
@@ -212,6 +213,7 @@ func (c *Comparison) judgeCluster(base, now auditedCluster) {
 		edited := slices.DeleteFunc(slices.Clone(p.keys), func(d Difference) bool { return d.ofWholeEntry || p.isRepair(d) })
 		c.declineRisks(p.name, edited, base.Record.Guarantees, now.Record.Guarantees, set)
 	}
+	p.declineEdits(losesStorage) // after the simulated keys, because a long list is cut off
 
 	// The audit has exercised what the scenario's own faults did not.
 	c.NotJudged = slices.DeleteFunc(c.NotJudged, func(n NotJudged) bool {

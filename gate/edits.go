@@ -2,8 +2,10 @@ package gate
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 )
 
@@ -17,8 +19,9 @@ func (p *clusterPair) locateKeys() {
 }
 
 // declineEdits warns of each edit that is not simulated, and lists it among the changes. Those of a new or removed block share a warning.
-func (p *clusterPair) declineEdits() {
-	list := p.now.Source.Unsimulated
+// If the change loses storage, the edits that move it have been judged.
+func (p *clusterPair) declineEdits(losesStorage bool) {
+	list := slices.DeleteFunc(slices.Clone(p.now.Source.Unsimulated), func(e auditrecord.Edit) bool { return e.MovesStorage && losesStorage })
 	var all []Difference
 	first := 0
 	for i, e := range list {

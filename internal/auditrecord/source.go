@@ -49,6 +49,8 @@ type Edit struct {
 	Key
 	// Block is the same for the keys that were added or removed together, and otherwise empty.
 	Block string
+	// MovesStorage says that it changes the address of stored data.
+	MovesStorage bool
 }
 
 // Change is a change of something that was not read.

@@ -35,23 +35,25 @@ func accountForEdits(base, now *side, clusters []*gatedCluster) {
 	}
 
 	for _, c := range clusters {
+		users := map[*importer.Cluster]map[string]importer.Omission{}
+		if len(traced[c]) > 0 {
+			users[c.pair.Cluster], users[c.Cluster] = base.findUnreadUsers(c.pair.Cluster), now.findUnreadUsers(c.Cluster)
+		}
+
 		for _, e := range traced[c] {
 			if isTold[e.ID()] {
 				continue
 			}
 			isTold[e.ID()] = true
 
-			if change, isUsed := c.findUnreadUse(base, now, e); isUsed {
+			if change, isUsed := c.findUnreadUse(now, users, e); isUsed {
 				c.source.Changed = append(c.source.Changed, change)
-			} else if e.Block == "" || !identifying[e.Entry().Name()] {
+			} else if !e.IsIdentifying() {
 				c.source.Unsimulated = append(c.source.Unsimulated, describeEdit(e, c.Model))
 			}
 		}
 	}
 }
-
-// identifying has the keys that only say what a new or removed block is. Its other keys say what it does.
-var identifying = map[string]bool{"apiVersion": true, "kind": true, "name": true, "namespace": true, "vhost": true, "strimzi.io/cluster": true}
 
 // isInReportedItem reports whether an edit is part of something that was not read, and that the gate reports as new or changed.
 func (c *gatedCluster) isInReportedItem(e importer.Edit) bool {
@@ -61,38 +63,53 @@ func (c *gatedCluster) isInReportedItem(e importer.Edit) bool {
 	}
 
 	return slices.ContainsFunc(own.Unread, func(o importer.Omission) bool {
+		hasLine := func(s importer.Span) bool { return s.First <= entry.At.Line && entry.At.Line <= s.Last }
+		if !slices.ContainsFunc(own.Spans[o], hasLine) || filepath.Clean(o.At.File) != entry.At.File {
+			return false
+		}
+
 		isNew := !slices.ContainsFunc(c.pair.Reading.Unread, func(old importer.Omission) bool { return old.Name == o.Name })
 		hasChanged := slices.ContainsFunc(c.source.Changed, func(change auditrecord.Change) bool { return change.Name == o.Name })
-		hasLine := func(s importer.Span) bool { return s.First <= entry.At.Line && entry.At.Line <= s.Last }
-		return (isNew || hasChanged) && filepath.Clean(o.At.File) == entry.At.File && slices.ContainsFunc(own.Spans[o], hasLine)
+		return isNew || hasChanged
 	})
+}
+
+// findUnreadUsers returns, for each variable, the first unread command or file that refers to it.
+func (s *side) findUnreadUsers(c *importer.Cluster) map[string]importer.Omission {
+	users := map[string]importer.Omission{}
+	for _, o := range slices.Backward(c.Reading.Unread) {
+		if o.Assumed {
+			continue
+		}
+		for _, name := range edits.ListVariables(strings.Join(s.selectContent(c, o), "\n")) {
+			users[name] = o
+		}
+	}
+	return users
 }
 
 // findUnreadUse returns an edit as a change of the unread command or file that refers to its variable. The line that accepts it has
 // a digest of the value, so a credential is only named.
-func (c *gatedCluster) findUnreadUse(base, now *side, e importer.Edit) (_ auditrecord.Change, isUsed bool) {
+func (c *gatedCluster) findUnreadUse(now *side, users map[*importer.Cluster]map[string]importer.Omission, e importer.Edit) (auditrecord.Change, bool) {
 	entry := e.Entry()
-	s, cluster, content := now, c.Cluster, digest([]string{entry.Variable + "=" + entry.Value})
+	cluster, content := c.Cluster, digest([]string{entry.Variable + "=" + entry.Value})
 	if e.New == nil {
-		s, cluster, content = base, c.pair.Cluster, digest([]string{entry.Variable})
-	}
-	if entry.Variable == "" || entry.IsSecret() {
-		return auditrecord.Change{}, false
+		cluster, content = c.pair.Cluster, digest([]string{entry.Variable})
 	}
 
-	for _, o := range cluster.Reading.Unread {
-		if !o.Assumed && slices.Contains(edits.ListVariables(strings.Join(s.selectContent(cluster, o), "\n")), entry.Variable) {
-			why := i18n.Textf("%s has changed, and %s uses it: %s", entry.Variable, o.Name, o.Why)
-			return auditrecord.Change{Name: o.Name, At: wordPlace(e.At), Why: why, Path: now.nameFiles(e.At.File), Digest: content}, true
-		}
+	o, isUsed := users[cluster][entry.Variable]
+	if !isUsed || entry.Variable == "" || entry.IsSecret() {
+		return auditrecord.Change{}, false
 	}
-	return auditrecord.Change{}, false
+	why := i18n.Textf("%s has changed, and %s uses it: %s", entry.Variable, o.Name, o.Why)
+	return auditrecord.Change{Name: o.Name, At: wordPlace(e.At), Why: why, Path: now.nameFiles(e.At.File), Digest: content}, true
 }
 
 func describeEdit(e importer.Edit, model string) auditrecord.Edit {
 	key := auditrecord.Key{Name: e.Entry().ShowName(), Base: e.Old.ShowValue(model), New: e.New.ShowValue(model), At: wordPlace(e.At)}
-	if e.Block == "" {
-		return auditrecord.Edit{Key: key}
+	described := auditrecord.Edit{Key: key, MovesStorage: e.MovesStorage}
+	if e.Block != "" {
+		described.Block = digest([]string{e.At.File, e.Block})
 	}
-	return auditrecord.Edit{Key: key, Block: digest([]string{e.At.File, e.Block})}
+	return described
 }

@@ -24,6 +24,8 @@ type Edit struct {
 	edits.Edit
 	// Decides has the keys of the cluster that depend on it, such as broker.min.insync.replicas. It is empty if it is not simulated.
 	Decides []string
+	// MovesStorage says that it changes the address of stored data. That need not lose the data; only the gate can tell.
+	MovesStorage bool
 }
 
 // The limits on how often the files of a cluster are read again. After the first, a key is taken to act as its last namesake did.
@@ -50,16 +52,64 @@ func (shared *Tracer) Trace(was, is *Cluster) (list []Edit) {
 
 	t := &clusterTracer{Tracer: shared, was: newRevision(was, before), is: newRevision(is, after), namesakes: map[string][]string{}}
 	t.changed = listDifferences(t.was.keys, t.is.keys)
-	for _, e := range edits.Diff(t.listEntries(t.was), t.listEntries(t.is)) {
-		if !e.Entry().IsHarmless(is.Model) {
-			list = append(list, Edit{e.Locate(after[e.At.File]), t.trace(e)})
+	found, isSingle := t.listEdits()
+	for _, e := range found {
+		names, isSure := t.trace(e)
+		if len(names) == 0 && !isSure && isSingle { // nothing else can have changed them
+			names = t.changed
 		}
-	}
-
-	if len(list) == 1 && len(list[0].Decides) == 0 { // a trial cannot be made for each spelling
-		list[0].Decides = t.changed
+		decides := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return strings.HasPrefix(name, storageKey) })
+		list = append(list, Edit{t.is.index(e.At.File).Locate(e), decides, len(decides) < len(names)})
 	}
 	return list
+}
+
+// listEdits returns the edits that need to be accounted for, and whether the cluster has only one edit of any kind.
+func (t *clusterTracer) listEdits() (list []edits.Edit, isSingle bool) {
+	before, after := t.listEntries(t.was), t.listEntries(t.is)
+	selectChanged := func(entries []*edits.Entry) []*edits.Entry {
+		isEqual := map[string]bool{}
+		for name, text := range t.was.texts {
+			isEqual[name] = text == t.is.texts[name]
+		}
+		return slices.DeleteFunc(slices.Clone(entries), func(e *edits.Entry) bool { return isEqual[e.At.File] })
+	}
+
+	list = edits.Diff(selectChanged(before), selectChanged(after))
+	isSingle = len(list) == 1
+	list = edits.DropRemoved(list, t.was.findOwnParts(t.is.Cluster), before)
+	list = edits.DropAdded(list, t.is.findOwnParts(t.was.Cluster), before, after)
+	return slices.DeleteFunc(list, func(e edits.Edit) bool { return e.Entry().IsHarmless(t.is.Model) }), isSingle
+}
+
+// findOwnParts returns the servers, topics and queues that another revision of the cluster lacks.
+func (c *Cluster) findOwnParts(other *Cluster) edits.Parts {
+	servers, streams := c.listParts()
+	otherServers, otherStreams := other.listParts()
+	return edits.Parts{Servers: findOwnPlaces(servers, otherServers), Streams: findOwnPlaces(streams, otherStreams)}
+}
+
+// listParts returns the places of the servers, and of the topics and queues, by their names.
+func (c *Cluster) listParts() (servers, streams map[string]Place) {
+	servers, streams = map[string]Place{}, map[string]Place{}
+	for _, m := range c.origin.machines {
+		servers[cmp.Or(m.Name, m.At.File)] = m.At
+	}
+	for _, s := range c.origin.asRead.Declared {
+		streams[s.Vhost+"/"+cmp.Or(s.Names...)] = s.At
+	}
+	return servers, streams
+}
+
+// findOwnPlaces returns the places that define only parts which the others lack. A place with one more replica is none of them.
+func findOwnPlaces(parts, others map[string]Place) (places []Place) {
+	isShared := map[Place]bool{}
+	for name, at := range parts {
+		_, exists := others[name]
+		isShared[at] = isShared[at] || exists
+	}
+	maps.DeleteFunc(isShared, func(_ Place, is bool) bool { return is })
+	return slices.Collect(maps.Keys(isShared))
 }
 
 // completeTexts returns the files of a cluster, and those that only the other side reads. A file that is merely no longer used has no edits.
@@ -78,15 +128,29 @@ func (c *Cluster) completeTexts(other *Cluster) map[string]string {
 // revision is a cluster on one side of a change.
 type revision struct {
 	*Cluster
-	texts map[string]string
-	keys  keys
+	texts   map[string]string
+	indexed map[string]*edits.Text
+	keys    keys
+	byLine  map[Place][]string // the names of the keys
 }
 
 func newRevision(c *Cluster, texts map[string]string) revision {
-	return revision{c, texts, c.origin.asRead.listKeys()}
+	r := revision{c, texts, map[string]*edits.Text{}, c.origin.asRead.listKeys(), map[Place][]string{}}
+	for name, v := range r.keys {
+		line := Place{File: filepath.Clean(v.At.File), Line: v.At.Line}
+		r.byLine[line] = append(r.byLine[line], name)
+	}
+	return r
 }
 
-// listEntries returns the entries of the files that have changed, and marks those of the cluster.
+func (c revision) index(file string) *edits.Text {
+	if c.indexed[file] == nil {
+		c.indexed[file] = edits.NewText(c.texts[file])
+	}
+	return c.indexed[file]
+}
+
+// listEntries returns the entries of all files, and marks those of the cluster.
 func (t *clusterTracer) listEntries(c revision) (entries []*edits.Entry) {
 	for _, name := range source.SortedKeys(c.texts) {
 		file := source.File{At: Place{File: name}, Text: c.texts[name]}
@@ -99,7 +163,7 @@ func (t *clusterTracer) listEntries(c revision) (entries []*edits.Entry) {
 	}
 
 	edits.Select(entries, c.Model, c.origin.places, c.origin.allPlaces)
-	return slices.DeleteFunc(entries, func(e *edits.Entry) bool { return t.was.texts[e.At.File] == t.is.texts[e.At.File] })
+	return entries
 }
 
 // noteSources keeps what Trace needs of a cluster.
@@ -124,6 +188,7 @@ func (r *reader) noteSources(c *Cluster, files []File, opt Options) {
 			o.places = append(o.places, item.At)
 		}
 	}
+	o.places = append(o.places, r.Files.Cited...)
 	for _, s := range c.Declared {
 		o.places = append(o.places, s.At)
 	}
@@ -177,6 +242,9 @@ type keys map[string]Value
 // findingKey begins the keys that are not simulated, but become a finding if they change.
 const findingKey = "finding."
 
+// storageKey begins those of them that have the addresses of the stored data.
+const storageKey = findingKey + "storage."
+
 func (c *Cluster) listKeys() keys {
 	all := keys{}
 	add := func(prefix string, values ...Value) {
@@ -200,7 +268,7 @@ func (c *Cluster) listKeys() keys {
 	for _, s := range slices.Concat(c.Declared, []Stream{c.Undeclared}) {
 		prefix := "streams." + cmp.Or(cmp.Or(s.Names...), s.Name) + "."
 		add(prefix, slices.Concat(s.Settings, s.Policy)...)
-		add(prefix, Value{Name: "partitions", Value: strconv.Itoa(s.Partitions)}, Value{Name: "assignment", Value: fmt.Sprint(s.Assignment)})
+		add(prefix, Value{Name: "partitions", Value: strconv.Itoa(s.Partitions), At: s.At}, Value{Name: "assignment", Value: fmt.Sprint(s.Assignment)})
 	}
 	for _, g := range c.Together {
 		add("together.", Value{Name: strings.Join(g.Hosts, ","), Value: "true"})
@@ -208,6 +276,10 @@ func (c *Cluster) listKeys() keys {
 
 	for _, f := range c.Facts {
 		add(findingKey, Value{Name: f.Kind + "." + f.Check, Value: "true"})
+	}
+	for _, s := range c.Reading.Storage {
+		name := s.Role + "." + s.Stream
+		add(storageKey, Value{Name: name, Value: all[storageKey+name].Value + fmt.Sprint(s.Volumes)})
 	}
 	return all
 }
@@ -232,55 +304,82 @@ type clusterTracer struct {
 	namesakes map[string][]string // what the latest trial of a key with each name has found
 }
 
-// trace returns Edit.Decides.
-func (t *clusterTracer) trace(e edits.Edit) []string {
-	c, entry := t.is, e.Entry()
-	if e.New == nil {
-		c = t.was
-	}
+func (t *clusterTracer) hasChanged(key string) bool {
+	_, isFound := slices.BinarySearch(t.changed, key)
+	return isFound
+}
 
-	// A changed value is undone. Any other is varied, since a default that is only written out, or moved to a variable, changes nothing.
-	isUndone := e.Old != nil && e.New != nil && slices.Equal(edits.ListVariables(e.Old.Value), edits.ListVariables(e.New.Value))
-	value := edits.Vary(entry.Value)
-	if isUndone {
-		value = e.Old.Value
+// planTrial returns the side on which an edit is tried, its entry there, and the former value if the trial can undo the edit. Any other
+// is varied, since a default that is only written out, or moved to a variable, changes nothing.
+func (t *clusterTracer) planTrial(e edits.Edit) (c revision, entry *edits.Entry, former string) {
+	switch {
+	case e.Old == nil:
+		return t.is, e.New, ""
+	case e.New == nil || e.New.Value == "":
+		return t.was, e.Old, ""
+	case slices.Equal(edits.ListVariables(e.Old.Value), edits.ListVariables(e.New.Value)):
+		return t.is, e.New, e.Old.Value
 	}
+	return t.is, e.New, ""
+}
 
-	placed := slices.DeleteFunc(c.keys.findAt(entry), func(name string) bool { return isUndone && !slices.Contains(t.changed, name) })
+// trace returns the keys that depend on an edit. isSure says that it has missed none, which takes a trial that undoes the edit.
+func (t *clusterTracer) trace(e edits.Edit) (names []string, isSure bool) {
+	c, entry, former := t.planTrial(e)
+	isUndone := former != ""
+
+	placed := slices.DeleteFunc(c.findKeysAt(entry), func(name string) bool { return isUndone && !t.hasChanged(name) })
 	if len(placed) > 0 {
-		return placed
+		return placed, true
 	}
 
 	last, isRepeated := t.namesakes[entry.Name()]
-	isSettled := t.changed == nil && (isUndone || t.tried[e.ID()])
-	switch {
-	case isSettled, t.trials >= maxTrials && !isRepeated:
-		return nil
+	switch isSettled := t.changed == nil && (isUndone || t.tried[e.ID()]); {
+	case isSettled:
+		return nil, true
 	case isRepeated && t.trials >= maxRepeatedTrials:
-		return last
+		return last, true
+	case t.trials >= maxTrials:
+		return nil, false
 	}
 
 	t.trials++
 	t.tried[e.ID()] = true
-	var names []string
-	if other, isWhole := c.readWith(entry, value); other != nil && (isWhole || isUndone) {
-		names = slices.DeleteFunc(listDifferences(c.keys, other.listKeys()), func(name string) bool {
-			return strings.HasPrefix(name, findingKey) && !slices.Contains(t.changed, name)
-		})
+	names, isSure = t.try(c, entry, former)
+	if entry.Name() != "" { // the lines of a script have nothing in common
+		t.namesakes[entry.Name()] = names
 	}
-	t.namesakes[entry.Name()] = names
-	return names
+	return names, isSure
+}
+
+// try reads a cluster with the former value of an entry. If there is none, or if it leaves no cluster, it takes another.
+func (t *clusterTracer) try(c revision, entry *edits.Entry, former string) (names []string, isUndone bool) {
+	var other *Cluster
+	if former != "" {
+		other, _ = c.readWith(entry, former)
+	}
+	if isUndone = other != nil; !isUndone {
+		varied, isWhole := c.readWith(entry, edits.Vary(entry.Value))
+		if varied == nil || !isWhole {
+			return nil, false
+		}
+		other = varied
+	}
+
+	isOldFinding := func(name string) bool { return strings.HasPrefix(name, findingKey) && !t.hasChanged(name) }
+	return slices.DeleteFunc(listDifferences(c.keys, other.listKeys()), isOldFinding), isUndone
 }
 
 var separators = strings.NewReplacer(".", "", "_", "", "-", "")
 
-// findAt returns the keys whose value the importer has taken from an entry.
-func (k keys) findAt(e *edits.Entry) (names []string) {
+// findKeysAt returns the keys whose value the importer has taken from an entry. A line of a script can have any.
+func (c revision) findKeysAt(e *edits.Entry) (names []string) {
 	fold := func(name string) string { return separators.Replace(strings.ToLower(name)) }
-	for name, v := range k {
-		isOnLine := v.At.Line == e.At.Line || v.At.Line == e.From.Line
-		if isOnLine && filepath.Clean(v.At.File) == e.At.File && strings.HasSuffix(fold(e.Name()), fold(v.Name)) {
-			names = append(names, name)
+	for _, line := range slices.Compact([]int{e.At.Line, e.From.Line}) {
+		for _, name := range c.byLine[Place{File: e.At.File, Line: line}] {
+			if e.Name() == "" || strings.HasSuffix(fold(e.Name()), fold(c.keys[name].Name)) {
+				names = append(names, name)
+			}
 		}
 	}
 	return names
@@ -289,7 +388,7 @@ func (k keys) findAt(e *edits.Entry) (names []string) {
 // readWith returns the cluster as it would be if an entry had another value; nil if that cannot be told. isWhole is false if the value
 // keeps more from being read, such as a template. The cluster then differs whatever the entry means.
 func (c revision) readWith(e *edits.Entry, value string) (other *Cluster, isWhole bool) {
-	text, isFound := e.Replace(c.texts[e.At.File], value)
+	text, isFound := c.index(e.At.File).Replace(e, value)
 	if !isFound {
 		return nil, false
 	}

@@ -24,6 +24,8 @@ type Entry struct {
 	At, From source.Place
 	// Variable is the dotted name by which other entries refer to it, if they can.
 	Variable string
+	// IsEmpty says that it is null, or a list or mapping with nothing in it. That can switch something on, or remove a default.
+	IsEmpty bool
 	// OfCluster says that it configures the cluster; see Select.
 	OfCluster bool
 
@@ -41,6 +43,14 @@ func (e *Entry) Name() string {
 }
 
 func isIdentity(key string) bool { return strings.HasPrefix(key, "[") }
+
+// collection matches the keys whose children have names that users choose.
+var collection = lazyregexp.New(`(?i)^(services|volumes|configs|secrets)$|(topics|queues|exchanges|policies|vhosts|clusters|brokers|pools)$`)
+
+// endsWithName reports whether the last key of a path is the name of something, such as a service or a topic.
+func endsWithName(path []string) bool {
+	return isIdentity(lastOf(path)) || (len(path) > 1 && collection.MatchString(path[len(path)-2]))
+}
 
 // unit is a part of a file that belongs to one thing, such as a service, a resource, a container, a task or a variable.
 type unit struct {
@@ -122,6 +132,13 @@ func (s *splitter) add(c cursor, value string, at, from source.Place) {
 	s.entries = append(s.entries, e)
 }
 
+func (s *splitter) addEmpty(c cursor, at source.Place) {
+	if lastOf(c.path) != "" && !isIdentity(lastOf(c.path)) {
+		s.add(c, "", at, at)
+		s.entries[len(s.entries)-1].IsEmpty = true
+	}
+}
+
 // addDocuments reports whether a text is YAML or JSON, and if so adds its entries.
 func (s *splitter) addDocuments(c cursor, text string, at source.Place) bool {
 	var notes source.Notes
@@ -142,7 +159,7 @@ func (s *splitter) addDocuments(c cursor, text string, at source.Place) bool {
 		case c.unit != nil || doc.Kind != source.Mapping:
 			s.addTree(c, doc, doc.At)
 		case kind != "" && kind != "Kustomization" && kind != "Component":
-			s.addTree(enterResource(c, kind, name), doc, doc.At)
+			s.addTree(enterResource(c, doc, name), doc, doc.At)
 		default:
 			for _, k := range doc.Keys {
 				s.addTree(c.inVariable(k.Name).below(k.Name), k.Value, k.At)
@@ -152,8 +169,10 @@ func (s *splitter) addDocuments(c cursor, text string, at source.Place) bool {
 	return true
 }
 
-func enterResource(c cursor, kind, name string) cursor {
-	c = c.below("[" + kind + "/" + name + "]")
+// enterResource tells namesakes in different namespaces apart by their paths. A patch has no namespace, so the unit's name has none.
+func enterResource(c cursor, t *source.Tree, name string) cursor {
+	kind := t.Str("kind")
+	c = c.below("[" + kind + "/" + t.Str("metadata", "namespace") + "/" + name + "]")
 	if source.WorkloadKind.MatchString(kind) {
 		return c.inUnit(workload, kind+"/"+name)
 	}
@@ -181,6 +200,9 @@ func (s *splitter) addTree(c cursor, t *source.Tree, at source.Place) {
 		c.unit.lines[at.Line], c.unit.lines[t.At.Line] = true, true
 	}
 
+	if t.Kind != source.Scalar && len(t.List)+len(t.Keys) == 0 {
+		s.addEmpty(c, at)
+	}
 	switch t.Kind {
 	case source.Scalar:
 		s.addScalar(c, t, at)
@@ -247,7 +269,7 @@ func (s *splitter) addElement(c cursor, t *source.Tree) {
 		s.addTree(c.below(name), t.Peek("value"), t.At)
 		return
 	case t.Has("apiVersion") && t.Has("kind"):
-		s.addTree(enterResource(c, t.Str("kind"), name), t, t.At)
+		s.addTree(enterResource(c, t, name), t, t.At)
 		return
 	case containerList.MatchString(list):
 		c = c.inUnit(workload, c.unit.name+"/"+name)
@@ -305,7 +327,7 @@ func (s *splitter) addLines(c cursor, text string, start source.Place) {
 		if c.unit.kind == textFile && environmentFile.MatchString(c.unit.name) {
 			own = own.inUnit(variable, key)
 		}
-		if key != "" && value == "" && !strings.HasSuffix(line, "=") {
+		if key != "" && value == "" && !emptyValue.MatchString(line) {
 			levels = append(levels, level{own.below(key), at.Col})
 		} else {
 			s.add(own.below(key), value, at, at)
@@ -315,5 +337,6 @@ func (s *splitter) addLines(c cursor, text string, start source.Place) {
 
 var (
 	comment         = lazyregexp.New(`^(#|%%|//|;|\{\{-? */\*)`)
+	emptyValue      = lazyregexp.New(`(=|""|''|\[\s*\][\]}. ]*),?$`)
 	environmentFile = lazyregexp.New(`(^|\.)env(\.|$)`)
 )

@@ -19,21 +19,32 @@ import (
 var harmless = lazyregexp.New(`(?i)^(description|tags|(pod|common)?(labels|annotations)|depends_on|TZ|LANG)$|pull_?policy|` +
 	`log4j|logging|log[._]?level|metric|monitor|prometheus|jmx|exporter`)
 
-// operatorKey matches the labels and annotations that instruct an operator.
-var operatorKey = lazyregexp.New(`(strimzi\.io|rabbitmq\.com|confluent\.io)/`)
+// lookalike matches the keys that only contain such a word, such as a variable for the topic that holds an application's metrics.
+var lookalike = lazyregexp.New(`(?i)topic|queue|symmetric|(disk|memory)_?monitor`)
+
+// operatorKey matches the labels and annotations that instruct an operator, or that keep an installer from deleting a resource.
+var operatorKey = lazyregexp.New(`(strimzi\.io|rabbitmq\.com|confluent\.io)/|helm\.sh/resource-policy|argoproj\.io/sync-options|fluxcd\.io/prune`)
 
 // IsHarmless reports whether an entry is on the list of harmless ones, or stands below one that is.
 func (e *Entry) IsHarmless(model string) bool {
 	switch {
 	case e.isSetting(model): // its topic or queue can have any name
-		return harmless.MatchString(e.Name())
+		return isHarmlessKey(e.Name())
 	case operatorKey.MatchString(e.Name()):
 		return false
 	case e.unit.kind == step && e.Name() == "name" && strings.Contains(e.Value, " "): // the description of a task
 		return true
 	}
-	return slices.ContainsFunc(e.Path, func(key string) bool { return !isIdentity(key) && harmless.MatchString(key) })
+
+	for n, key := range e.Path {
+		if isHarmlessKey(key) && !endsWithName(e.Path[:n+1]) {
+			return true
+		}
+	}
+	return false
 }
+
+func isHarmlessKey(key string) bool { return harmless.MatchString(key) && !lookalike.MatchString(key) }
 
 // isSetting reports whether the product has a setting of the entry's name, or the one for which a variable of that name stands.
 func (e *Entry) isSetting(model string) bool {

@@ -59,6 +59,9 @@ func (s *splitter) addBody(c cursor, body *hclsyntax.Body, text string) {
 		s.addExpression(c.below(name), a.Expr, a.NameRange, text)
 	}
 	for _, b := range body.Blocks {
+		if len(b.Body.Attributes)+len(b.Body.Blocks) == 0 {
+			s.addEmpty(c.below(b.Type), startOf(b.TypeRange))
+		}
 		s.addBody(c.below(b.Type).below(b.Labels...), b.Body, text)
 	}
 }
@@ -66,11 +69,17 @@ func (s *splitter) addBody(c cursor, body *hclsyntax.Body, text string) {
 func (s *splitter) addExpression(c cursor, expr hclsyntax.Expression, key hcl.Range, text string) {
 	switch e := expr.(type) {
 	case *hclsyntax.ObjectConsExpr:
+		if len(e.Items) == 0 {
+			s.addEmpty(c, startOf(key))
+		}
 		for _, item := range e.Items {
 			s.addExpression(c.below(spell(item.KeyExpr, text)), item.ValueExpr, item.KeyExpr.Range(), text)
 		}
 		return
 	case *hclsyntax.TupleConsExpr:
+		if len(e.Exprs) == 0 {
+			s.addEmpty(c, startOf(key))
+		}
 		for _, element := range e.Exprs {
 			s.addExpression(c, element, element.Range(), text)
 		}

@@ -42,6 +42,8 @@ func (r *Finder) nearbyVersion(m *deployment.Machine) product.Version {
 		for _, name := range slices.DeleteFunc(r.Files.List(m.At, folder), func(name string) bool { return !deployerName.MatchString(name) }) {
 			f := r.Files.FromDisk(source.Resolve(m.At, folder+"/"+name))
 			if v := deployedVersion(m.Model, f); v != (product.Version{}) && mention.MatchString(CommentLine.ReplaceAllString(f.Text, "")) {
+				before, _, _ := strings.Cut(f.Text, v.Number)
+				r.Files.Cited = append(r.Files.Cited, f.At.Below(strings.Count(before, "\n"), ""))
 				return v
 			}
 		}

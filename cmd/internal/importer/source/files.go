@@ -31,6 +31,7 @@ type Files struct {
 	Disk      map[string]File    // the files that Access.Open was asked for
 	Included  map[string]bool    // those of them that Open has returned
 	Needed    map[string]bool    // those of them that a reader has asked for outside of a search
+	Cited     []Place            // what a search has found to be a part of the deployment
 	CRLF      map[string]bool    // those of them that have Windows line ends
 	StandsFor map[Place]string   // the path for which a file on the command line was taken
 	Opened    int                // look-ups; see MaxOpened

@@ -199,7 +199,14 @@ func (p pods) around(kinds ...string) []*source.Tree {
 	for _, folder := range source.SortedKeys(folders) {
 		all = append(all, p.r.manifests.ResourcesIn(folder)...)
 	}
-	return source.Only(all, func(t *source.Tree) bool { return slices.Contains(kinds, t.Str("kind")) })
+
+	found := source.Only(all, func(t *source.Tree) bool { return slices.Contains(kinds, t.Str("kind")) })
+	for _, t := range found {
+		if t.Str("kind") == "Service" && manifest.Selects(t, p.Workload) {
+			p.r.Files.Cited = append(p.r.Files.Cited, t.At)
+		}
+	}
+	return found
 }
 
 // mentions says that a text or a variable of the workload contains a word in lower case.

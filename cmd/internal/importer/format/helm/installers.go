@@ -142,6 +142,12 @@ func mentionsNoChart(f source.File) bool {
 	return !strings.Contains(strings.ToLower(f.Text), "helm") && !strings.Contains(f.Text, "chart")
 }
 
+// noteFurtherValues reports values that are deployed and were not read. It cites them, so that a change of one does not pass in silence.
+func (r *Reader) noteFurtherValues(installer deployment.Release) {
+	r.Log.Unread("", installer.At, "", "the chart is installed here with further values, which were not read; pass this file if you use it")
+	installer.Values.Walk(func(t *source.Tree) { r.Files.Cited = append(r.Files.Cited, t.At) })
+}
+
 // asInstalled completes a release of values files with what the files that install it say.
 func (r *Reader) asInstalled(rel deployment.Release) deployment.Release {
 	installers, given := r.installersOf(rel), filesOfValues(rel.Values)
@@ -172,13 +178,13 @@ func (r *Reader) asInstalled(rel deployment.Release) deployment.Release {
 	for _, installer := range installers {
 		switch files := further(installer); {
 		case installer.LacksValues:
-			r.Log.Unread("", installer.At, "", "the chart is installed here with further values, which were not read; pass this file if you use it")
+			r.noteFurtherValues(installer)
 		case len(files) == 0 || len(installer.Values.Pairs()) == 0:
 		case len(installers) == 1 && slices.Equal(files, []string{installer.At.File}):
 			rel.Values = rel.Values.Overlay(installer.Values)
 			r.Log.Warn(installer.At, "", "the chart is installed here with further values, which were read too")
 		case !slices.ContainsFunc(installers, func(i deployment.Release) bool { return len(further(i)) == 0 }):
-			r.Log.Unread("", installer.At, "", "the chart is installed here with further values, which were not read; pass this file if you use it")
+			r.noteFurtherValues(installer)
 		}
 	}
 	if len(installers) == 1 && !slices.ContainsFunc(r.Files.Given, func(f source.File) bool {

@@ -97,6 +97,7 @@ func (r *Reader) inParent(rel deployment.Release) deployment.Release {
 	default:
 		for _, child := range parent.disabled {
 			if source.SameFile(child.Folder.File, rel.Folder.File) {
+				r.Files.Cited = append(r.Files.Cited, child.At)
 				r.Log.Assume("", child.At, child.name, "the parent chart disables this subchart; it is simulated as if it were installed by itself")
 			}
 		}
