@@ -50,7 +50,7 @@ func TestAChangeThatIsNotSimulatedStandsAmongTheChangedLines(t *testing.T) {
 	c := &Comparison{Verdict: "ok"}
 	cluster := &auditedCluster{Name: "shop", Source: auditrecord.Source{Unsimulated: edits}}
 	c.clusters = []*clusterPair{{Comparison: c, name: Run{Scenario: "shop", System: "kafka"}, now: cluster}}
-	c.clusters[0].declineEdits()
+	c.clusters[0].declineEdits(false)
 
 	comment := c.Markdown("en", false, CommentLimit)
 	assert.True(t, strings.HasPrefix(comment, "### ✅ mqsim compare: OK, but 1 item is not judged\n"), comment)
