@@ -260,11 +260,21 @@ func (p *clusterPair) findChangedKeys() (keys []Difference) {
 				d = p.inherit(d, before, after)
 			}
 		}
+		if p.countsOtherCoordinators(key) {
+			d.Base, d.New = before.Value, cmp.Or(after.Value, before.Value)
+		}
 		if d.Base != d.New && (shared == "" || (p.base.hasHostOf(key) && p.now.hasHostOf(key))) {
 			keys = append(keys, d)
 		}
 	}
 	return keys
+}
+
+// countsOtherCoordinators reports whether a key counts a kind of coordinators that only one side has. The other side has none, and not
+// the default number. That they are gone follows from the changed coordination.
+func (p *clusterPair) countsOtherCoordinators(key string) bool {
+	const coordination = "coordination"
+	return (key == "zookeepers" || key == "controllers") && p.base.Record.Settings[coordination].Value != p.now.Record.Settings[coordination].Value
 }
 
 // inherit gives a topic the brokers' value on the side that omits its setting. If the other side only repeats the brokers'

@@ -197,9 +197,9 @@ func keyTexts(list []Difference) (out []i18n.Text) {
 	for _, d := range list {
 		text := i18n.Textf("%s %s -> %s", d.Key, valueText(d.Base), valueText(d.New))
 		if d.ofWholeEntry && d.Base == "" {
-			text = i18n.Textf("%s is new", entryOf(d.Key))
+			text = i18n.Textf("%s is new", d.entry())
 		} else if d.ofWholeEntry {
-			text = i18n.Textf("%s was removed", entryOf(d.Key))
+			text = i18n.Textf("%s was removed", d.entry())
 		}
 		out = append(out, text)
 	}
@@ -228,6 +228,14 @@ func (c changedScenario) text(all bool) i18n.Text {
 		out = append(out, i18n.T("no key differs: either entries have changed their order, or another build of mqsim reads the scenario differently"))
 	}
 	return commas(out)
+}
+
+// entry is entryOf its key. The name of a deployment's topic can have dots.
+func (d Difference) entry() string {
+	if d.topic != "" {
+		return "streams." + d.topic
+	}
+	return entryOf(d.Key)
 }
 
 // entryOf is faults.NAME of a key of a fault, and so for streams and operations; "" for any other key.

@@ -170,7 +170,7 @@ func (c *Comparison) listChangedLines() (list []Difference) {
 		list = append(list, x.keys...)
 	}
 	return slices.CompactFunc(list, func(a, b Difference) bool {
-		return a.ofWholeEntry && b.ofWholeEntry && a.Scenario == b.Scenario && entryOf(a.Key) == entryOf(b.Key)
+		return a.ofWholeEntry && b.ofWholeEntry && a.Scenario == b.Scenario && a.entry() == b.entry()
 	})
 }
 
@@ -178,9 +178,9 @@ func (m *markdownPage) layOutChange(d Difference) []layout.Cell {
 	key, was, is := d.Key, valueText(d.Base), valueText(d.New)
 	switch {
 	case d.ofWholeEntry && d.Base == "":
-		key, is = entryOf(d.Key), i18n.T("(added)")
+		key, is = d.entry(), i18n.T("(added)")
 	case d.ofWholeEntry:
-		key, was = entryOf(d.Key), i18n.Raw("-")
+		key, was = d.entry(), i18n.Raw("-")
 		is = i18n.T("(removed)")
 	}
 
