@@ -30,7 +30,7 @@ func (r *clusterReader) idleSetting(c *Cluster, section models.Section, it sourc
 // tuning matches the settings that are not simulated and matter only under load or during an upgrade, and those that
 // have their default value.
 var tuning = lazyregexp.New(`(?i)^confluent\.|^deprecated_features|epoll|QueueNums|^timer|` +
-	`thread|buffer|socket|transactionMessage|queued|compression|connection|channel|version|fetch|keepalive|handshake|` +
+	`thread|buf|socket|transactionMessage|queued|compression|connection|channel|version|fetch|keepalive|handshake|` +
 	`timestamp|in-memory|^request\.timeout|^autoCreateSubscriptionGroup=true|^brokerPermission=6|Enable=false$|=9223372036854775807$|E308$`)
 
 // pluginSetting matches the settings that Kafka passes to plugins: those of Confluent Server, tiered storage and metrics.
