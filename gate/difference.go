@@ -195,15 +195,26 @@ const maxKeys = 8
 // keyTexts names changed keys with their values. A stream, fault or operation that was added or removed is only named.
 func keyTexts(list []Difference) (out []i18n.Text) {
 	for _, d := range list {
-		text := i18n.Textf("%s %s -> %s", d.Key, valueText(d.Base), valueText(d.New))
-		if d.ofWholeEntry && d.Base == "" {
-			text = i18n.Textf("%s is new", d.entry())
-		} else if d.ofWholeEntry {
-			text = i18n.Textf("%s was removed", d.entry())
-		}
-		out = append(out, text)
+		out = append(out, d.describe())
 	}
 	return slices.Compact(out)
+}
+
+func (d Difference) describe() i18n.Text {
+	name := d.Key
+	if d.ofWholeEntry {
+		name = d.entry()
+	}
+
+	switch {
+	case !d.ofWholeEntry && !isHidden(d.Base, d.New):
+		return i18n.Textf("%s %s -> %s", name, valueText(d.Base), valueText(d.New))
+	case d.Base == "":
+		return i18n.Textf("%s is new", name)
+	case d.ofWholeEntry || d.New == "":
+		return i18n.Textf("%s was removed", name)
+	}
+	return i18n.Textf("%s has changed", name)
 }
 
 // listKeys returns keyTexts, up to maxKeys unless all are wanted.

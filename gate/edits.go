@@ -18,7 +18,7 @@ func (p *clusterPair) locateKeys() {
 	}
 }
 
-// declineEdits warns of each edit that is not simulated, and lists it among the changes. Those of a new or removed block share a warning.
+// declineEdits warns of each edit that is not simulated, and lists it among the changes.
 // If the change loses storage, the edits that move it have been judged.
 func (p *clusterPair) declineEdits(losesStorage bool) {
 	list := slices.DeleteFunc(slices.Clone(p.now.Source.Unsimulated), func(e auditrecord.Edit) bool { return e.MovesStorage && losesStorage })
@@ -26,8 +26,8 @@ func (p *clusterPair) declineEdits(losesStorage bool) {
 	first := 0
 	for i, e := range list {
 		all = append(all, Difference{Scenario: p.name.Scenario, Key: e.Name, Base: e.Base, New: e.New, at: e.At, path: p.name.path})
-		if goesOn := e.Block != "" && i+1 < len(list) && list[i+1].Block == e.Block; !goesOn {
-			why := i18n.Textf("mqsim does not simulate this, or another line overrides it (%s)", all[first].at)
+		if i+1 == len(list) || !sharesWarning(e, list[i+1]) {
+			why := i18n.Textf("as far as mqsim can tell, this is not simulated, or another line overrides it (%s)", all[first].at)
 			p.decline(p.name, NotSimulated, all[first:], why)
 			first = i + 1
 		}
@@ -36,4 +36,23 @@ func (p *clusterPair) declineEdits(losesStorage bool) {
 	if len(all) > 0 {
 		p.changes = append(p.changes, changedScenario{scenario: p.name.Scenario, keys: all, known: true})
 	}
+}
+
+// hunkGap is how far apart two lines can be that a diff still shows together.
+const hunkGap = 7
+
+// sharesWarning reports whether two edits belong to one new or removed block, or to one hunk. A key whose value can be shown is worth its own line.
+func sharesWarning(a, b auditrecord.Edit) bool {
+	if a.Block != "" && a.Block == b.Block {
+		return true
+	}
+
+	file, line := splitPlace(a.At)
+	nextFile, nextLine := splitPlace(b.At)
+	return file == nextFile && nextLine-line <= hunkGap && isHidden(a.Base, a.New) && isHidden(b.Base, b.New)
+}
+
+// isHidden reports whether no value of a change can be shown.
+func isHidden(was, is string) bool {
+	return was+is == auditrecord.Hidden || (was == auditrecord.Hidden && is == auditrecord.Hidden)
 }

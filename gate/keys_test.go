@@ -1,6 +1,7 @@
 package gate
 
 import (
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -33,4 +34,23 @@ func TestAnotherCoordinationInventsNoServers(t *testing.T) {
 		changes = append(changes, d.Key+": "+d.Base+" -> "+d.New)
 	}
 	require.Equal(t, []string{"kafka.controllers:  -> combined", "kafka.coordination: zookeeper -> kraft"}, changes)
+}
+
+func TestLinesWithoutValuesShareAWarning(t *testing.T) {
+	const hidden = auditrecord.Hidden
+	edited := auditWith(nil)
+	for _, k := range []auditrecord.Key{
+		{Name: "command", Base: hidden, New: hidden, At: "c.yaml:3"}, {Name: "extra_hosts", New: hidden, At: "c.yaml:5"},
+		{Name: "max.connections", New: "5", At: "c.yaml:6"}, {Name: "restart", Base: hidden, At: "c.yaml:7"}, {Name: "user", New: hidden, At: "c.yaml:30"},
+	} {
+		edited.Clusters[0].Source.Unsimulated = append(edited.Clusters[0].Source.Unsimulated, auditrecord.Edit{Key: k})
+	}
+
+	var named []string
+	for _, n := range CompareAudits(auditWith(nil), edited).NotJudged {
+		keys, _, _ := strings.Cut(n.Why.String(), ":")
+		named = append(named, keys+" at "+n.at)
+	}
+	require.Equal(t, []string{"command has changed, extra_hosts is new at c.yaml:3", "max.connections (not set) -> 5 at c.yaml:6",
+		"restart was removed at c.yaml:7", "user is new at c.yaml:30"}, named)
 }

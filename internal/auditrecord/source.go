@@ -44,6 +44,9 @@ type Source struct {
 	Unsimulated []Edit
 }
 
+// Hidden stands for the value of an Edit that may be a credential.
+const Hidden = "…"
+
 // Edit is a changed key of a file.
 type Edit struct {
 	Key

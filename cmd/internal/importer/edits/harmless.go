@@ -8,6 +8,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/importer/product"
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
+	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/credential"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
 	"github.com/mqsim/mqsim/models"
@@ -79,7 +80,7 @@ func (e *Entry) ShowValue(model string) string {
 
 	isPlain := smallValue.MatchString(e.Value) || (e.isSetting(model) && e.Value != "" && source.PlainValue.MatchString(e.Value))
 	if !isPlain || e.IsSecret() || e.Name() == "" {
-		return "…"
+		return auditrecord.Hidden
 	}
 	return e.Value
 }
