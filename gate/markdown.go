@@ -80,7 +80,8 @@ func (m *markdownPage) write() {
 			background = append(background, m.escape(text))
 		}
 	}
-	if background = append(background, selectNotes(true)...); len(background) > 0 {
+	background = append(background, selectNotes(true)...)
+	if len(background) > 0 {
 		m.fold(i18n.T("What was compared, and what was assumed"), func() { m.writeList(background) })
 	}
 }
@@ -175,7 +176,9 @@ func (c *Comparison) listChangedLines() (list []Difference) {
 }
 
 func (m *markdownPage) layOutChange(d Difference) []layout.Cell {
-	key, was, is := d.Key, valueText(d.Base), valueText(d.New)
+	key := d.Key
+	was := valueText(d.Base)
+	is := valueText(d.New)
 	switch {
 	case d.ofWholeEntry && d.Base == "":
 		key, is = d.entry(), i18n.T("(added)")

@@ -38,7 +38,9 @@ func (sys System) makeRow() benchtable.Row {
 	z := sys.Sizing
 	row := benchtable.Row{Name: i18n.Raw(sys.Name), Extra: []i18n.Text{wordMachines(z.Machines), wordMachines(z.MachinesAtLowEnd)}}
 	if sys.Impact != nil {
-		row.Lost.Value, row.Writes.Value, row.Reads.Value = &sys.Impact.Lost, &sys.Impact.WriteDowntime, &sys.Impact.ReadDowntime
+		row.Lost.Value = &sys.Impact.Lost
+		row.Writes.Value = &sys.Impact.WriteDowntime
+		row.Reads.Value = &sys.Impact.ReadDowntime
 	}
 
 	for _, s := range sys.States {

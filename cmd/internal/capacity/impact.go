@@ -32,7 +32,9 @@ const (
 	failureLength, recoveryTime = 155 * sim.Second, 60 * sim.Second
 
 	// What a failure loses was acknowledged just before it, so only that moment has the full rate, and at most so many messages or bytes.
-	peakLength, peakMessages, peakBytes = sim.Second, 10_000, 100e6
+	peakLength   = sim.Second
+	peakMessages = 10_000
+	peakBytes    = 100e6
 	// quietRate is the load before and after it, with which the downtime is measured.
 	quietRate = 40
 

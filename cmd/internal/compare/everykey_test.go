@@ -220,7 +220,9 @@ func TestNoChangedKeyPassesInSilence(t *testing.T) {
 	tree, err := git.Open(t.Context(), "HEAD")
 	require.NoError(t, err)
 
-	random, counts, outlines := rand.New(rand.NewPCG(1, 1)), map[string]int{}, map[*side]*audit.Report{}
+	random := rand.New(rand.NewPCG(1, 1))
+	counts := map[string]int{}
+	outlines := map[*side]*audit.Report{}
 	for _, d := range deployments {
 		if random.IntN(testflag.Size(4, 1)) > 0 {
 			continue

@@ -246,7 +246,9 @@ func (r *clusterReader) clusters() []*Cluster {
 		c.fillOrigins()
 		r.traceToValues(c)
 		c.Reading.Servers = serversOf(machines)
-		c.origin.checks, c.origin.cluster, c.origin.machines = r.checks, k.cluster, machines
+		c.origin.checks = r.checks
+		c.origin.cluster = k.cluster
+		c.origin.machines = machines
 		c.Reading.Storage = r.listStorage(k.model, k.cluster, machines)
 		r.locate(machines, c)
 		c.Name, c.Title = entryName(k.cluster, k.model, out), title(k.cluster, k.model, machines)

@@ -612,7 +612,9 @@ func (k *rabbitCluster) findDefaultType(usual string) Value {
 		v.At, v.Why = it.At, result.Text{}
 	}
 	if vhosts := source.SortedKeys(k.r.Out.Definitions.DefaultTypes); len(vhosts) > 0 && k.r.Out.Definitions.DefaultTypes[vhosts[0]] != "" {
-		v.Value, v.At, v.Why = k.r.Out.Definitions.DefaultTypes[vhosts[0]], k.r.Out.Definitions.At, result.Text{}
+		v.Value = k.r.Out.Definitions.DefaultTypes[vhosts[0]]
+		v.At = k.r.Out.Definitions.At
+		v.Why = result.Text{}
 	}
 	return v
 }

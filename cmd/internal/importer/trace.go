@@ -358,7 +358,8 @@ func (t *clusterTracer) try(c revision, entry *edits.Entry, former string) (name
 	if former != "" {
 		other, _ = c.readWith(entry, former)
 	}
-	if isUndone = other != nil; !isUndone {
+	isUndone = other != nil
+	if !isUndone {
 		varied, isWhole := c.readWith(entry, edits.Vary(entry.Value))
 		if varied == nil || !isWhole {
 			return nil, false

@@ -119,7 +119,9 @@ func newClaim(c *study.Claim, quiz study.QuizItem) *Card {
 		Claim: &Claim{Title: quiz.Title, Choices: quiz.Choices, Right: quiz.Right},
 	}
 	if systems := c.Systems(); systems != nil {
-		card.Scenario, card.Drawn, card.Systems = c.Shown.Scenario, true, systems
+		card.Scenario = c.Shown.Scenario
+		card.Drawn = true
+		card.Systems = systems
 	}
 	if l := course.Find(c.Lesson); l != nil {
 		card.Lesson = l.ID

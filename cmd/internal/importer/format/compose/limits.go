@@ -21,7 +21,8 @@ func limitsOf(service *source.Tree) (r deployment.Resources) {
 		quotaOf(service),
 		1000 * countCPUs(service.Str("cpuset")),
 	}
-	if limits = slices.DeleteFunc(limits, func(limit int64) bool { return limit <= 0 }); len(limits) > 0 {
+	limits = slices.DeleteFunc(limits, func(limit int64) bool { return limit <= 0 })
+	if len(limits) > 0 {
 		r.MilliCPU = slices.Min(limits)
 	}
 	return r

@@ -179,7 +179,11 @@ func (r *Reader) strimziIgnores(it source.Item, kafka product.Version) bool {
 func (r *Reader) nodePool(t *source.Tree, shared *deployment.Machine) {
 	spec := t.Get("spec")
 	m := r.machineOf(t, spec, "kafka", "broker")
-	m.Cluster, m.Version, m.ConfigAt, m.Under, m.TLS = shared.Cluster, shared.Version, shared.ConfigAt, shared.Under, shared.TLS
+	m.Cluster = shared.Cluster
+	m.Version = shared.Version
+	m.ConfigAt = shared.ConfigAt
+	m.Under = shared.Under
+	m.TLS = shared.TLS
 	if own := spec.Peek("resources"); own == nil || own.Kind == source.Null { // a pool's block replaces the cluster's whole (KafkaPool.fromCrd)
 		m.Resources = shared.Resources
 	}

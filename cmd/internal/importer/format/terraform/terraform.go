@@ -156,7 +156,9 @@ func (m *Module) localSource(b *hclsyntax.Block) (at source.Place, ok bool) {
 // call evaluates a local module with the arguments of a block.
 func (m *Module) call(b *hclsyntax.Block, source source.Place) *Module {
 	callee := m.r.loadModule(source, nil)
-	callee.depth, callee.prefix, callee.moves = m.depth+1, m.spellInstance(b)+".", slices.Clone(m.moves)
+	callee.depth = m.depth + 1
+	callee.prefix = m.spellInstance(b) + "."
+	callee.moves = slices.Clone(m.moves)
 	m.pass(b, callee)
 	callee.evaluate()
 	return callee
@@ -364,7 +366,10 @@ func (m *Module) topicResource(b *hclsyntax.Block) {
 	name := m.attribute(b.Body, "name", "topic_name", "topic_id").Str()
 	delete(m.r.Out.TopicIndex, [2]string{name, ""}) // two resources are never one topic
 	t := m.r.Out.Topic(name, "", placeOfRange(b.TypeRange))
-	t.Resource, t.Managed, t.ClusterAt, t.Addresses = true, true, m.referencedCluster(b), []deployment.Volume{m.locate(b)}
+	t.Resource = true
+	t.Managed = true
+	t.ClusterAt = m.referencedCluster(b)
+	t.Addresses = []deployment.Volume{m.locate(b)}
 	t.Partitions = m.attribute(b.Body, "partitions", "partition_count", "partitions_count").Num(1)
 	m.r.ReplicationFactor(t, m.attribute(b.Body, "replication_factor", "replication"), 0)
 	config := m.attribute(b.Body, "config", "configs")
