@@ -27,7 +27,7 @@ import {watch} from './live.js';
 const SPEEDS = [1, 2, 4, 0.5];
 const ENGINES = {http: HttpEngine, wasm: WasmEngine, file: FileEngine, live: LiveEngine};
 
-/** Returns the request that gives somebody else what is on the screen. */
+/** Returns the request that shows the receiver of a link what is on the screen. */
 function sharedRequest() {
   if (freeView()) return page.steps.now;
   // The receiver does not have the files that this server was started with. Only the engine knows whether a text has credentials.
