@@ -30,9 +30,10 @@ func TestVerdictsOnRates(t *testing.T) {
 		"a higher load":               {was: makeRates(80, 200, 90), is: makeRates(100, 200, 90), want: overload, isFinal: true},
 		"a small fall to the load":    {was: makeRates(100, 200, 110), is: makeRates(100, 200, 100)},
 		"an overload on both sides":   {was: makeRates(100, 200, 95), is: makeRates(100, 200, 90)},
-		"an outage":                   {was: makeRates(100, 200, 110), is: makeRates(100, 200, 0), want: "with a broker down, the sustainable throughput falls by 100 %"},
-		"partitions back online":      {was: offline, is: makeRates(100, 200, 90)},
-		"beside an old defect":        {was: makeRates(0, 200, 110), is: makeRates(0, 0, 0), hasDefect: true, want: "the sustainable throughput falls by 100 %"},
+		"an outage": {was: makeRates(100, 200, 110), is: makeRates(100, 200, 0),
+			want: "with a broker down, the sustainable throughput falls by 100 %"},
+		"partitions back online": {was: offline, is: makeRates(100, 200, 90)},
+		"beside an old defect":   {was: makeRates(0, 200, 110), is: makeRates(0, 0, 0), hasDefect: true, want: "the sustainable throughput falls by 100 %"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			cluster := auditedCluster{Name: "shop", Model: "kafka", Record: &auditrecord.Record{}}
