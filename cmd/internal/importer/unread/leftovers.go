@@ -201,16 +201,17 @@ func (s *setupSearch) visit(by source.Place, folder string, depth int) {
 				s.visit(by, file, depth-1)
 			}
 		case runnableName.MatchString(name) && s.first(source.Resolve(by, file)):
-			if f := s.files.FromDisk(source.Resolve(by, file)); len(f.Text) < source.MaxNeighbour && mayHaveStatement(f) && !isOtherDeployment(f) {
+			if f := s.files.FromDisk(source.Resolve(by, file)); maySetUpCluster(f) {
 				s.found = append(s.found, f)
 			}
 		}
 	}
 }
 
-// mayHaveStatement is much quicker than the patterns.
-func mayHaveStatement(f source.File) bool {
-	return slices.ContainsFunc(statements, func(s statement) bool { return strings.Contains(f.Text, s.word) })
+// maySetUpCluster reports whether a neighbour is worth a search for statements. Their words are much quicker to find than the patterns.
+func maySetUpCluster(f source.File) bool {
+	hasWord := func(s statement) bool { return strings.Contains(f.Text, s.word) }
+	return len(f.Text) < source.MaxNeighbour && slices.ContainsFunc(statements, hasWord) && !isOtherDeployment(f)
 }
 
 // isOtherDeployment applies otherDeployment. A script that embeds a Compose file is one only with the image of a server.
