@@ -104,7 +104,7 @@ function describeSlaveReads(run, hosts, group) {
   const [server, consumer] = [last.from, last.to].map(name => hosts.find(h => h.name === name));
   const connected = !server.status && !consumer.status && !consumer.cut?.includes(server.name);
   const behind = run.outcomes.some(e => e.kind === 'unread');
-  return server.role === 'slave' && connected && !behind ? say('Reads go on from the slave %s.', server.name) : '';
+  return server.role === 'slave' && connected && !behind ? say('Reads continue from the slave %s.', server.name) : '';
 }
 
 /**

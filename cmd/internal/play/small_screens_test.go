@@ -52,7 +52,7 @@ func (b *tab) endOnAPhone() {
 func (b *tab) killTheMaster() {
 	b.click("#small-rocketmq-master")
 	b.followSuggestion()
-	require.Contains(b.t, b.texts("#free-head"), "Reads go on from the slave broker-a-1.")
+	require.Contains(b.t, b.texts("#free-head"), "Reads continue from the slave broker-a-1.")
 	b.click("#language")
 	require.Contains(b.t, b.texts("#free-head"), "消费者继续从 slave broker-a-1 读取。")
 	b.click("#language")
@@ -61,7 +61,7 @@ func (b *tab) killTheMaster() {
 		b.click("#target-" + host)
 		b.click(fmt.Sprintf(`#menu [data-action=%q]`, action))
 		b.skipAhead()
-		require.NotContains(b.t, b.texts("#free-head"), "Reads go on", "%s %s", action, host)
+		require.NotContains(b.t, b.texts("#free-head"), "Reads continue", "%s %s", action, host)
 		b.click("#undo")
 		b.skipAhead()
 	}
