@@ -19,7 +19,7 @@ generate-quick:
 	go run ./cmd/dev/generate/enginesource
 	go test ./internal/study -run TestFilesAreGenerated -update
 	go generate ./...
-	go run ./cmd/mqsim explain --markdown > docs/reference.md
+	go run ./cmd/mqsim explain --markdown > docs/reference/keys.md
 	go test ./cmd/dev/generate/translations -run TestCatalogue -update
 
 # Also rewrites every golden file and generated page, by running all tests. Read the diff.
@@ -36,12 +36,12 @@ seeds:
 
 # After a change that is meant to change results.
 baseline:
-	go run ./cmd/mqsim run -k '*' --case '*' -q --other-seeds 0 -f baseline -o docs/ci/baseline.json
+	go run ./cmd/mqsim run -k '*' --case '*' -q --other-seeds 0 -f baseline -o runner/testdata/library-baseline.json
 
 # Records the animations of both READMEs. It needs Chromium and a Chinese font.
 animation:
-	go run ./cmd/dev/generate/pagetool animation docs/play.gif
-	go run ./cmd/dev/generate/pagetool animation docs/play.zh-CN.gif
+	go run ./cmd/dev/generate/pagetool animation docs/images/play.gif
+	go run ./cmd/dev/generate/pagetool animation docs/images/play.zh-CN.gif
 
 # Follows messages through every system of the library, and compares what is shown with the run's history and trace.
 sequences:

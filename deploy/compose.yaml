@@ -4,7 +4,7 @@
 #   docker compose -f deploy/compose.yaml run --rm tests
 #   docker compose -f deploy/compose.yaml stop mqsim && docker compose -f deploy/compose.yaml logs mqsim    # the report
 #
-# For clients on the host, advertise localhost and publish the ports: see docs/serve.md.
+# For clients on the host, advertise localhost and publish the ports: see docs/reference/serve.md.
 services:
   mqsim:
     build: {context: .., dockerfile: deploy/Dockerfile}

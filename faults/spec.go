@@ -1,7 +1,7 @@
 // Package faults is the catalogue of what can happen to a world, and the injector that replays a
 // schedule of it. This file is the typed form of a schedule; the loader fills it.
 //
-// It may import models, and what stands below that in the tree of docs/architecture.md. Of models it uses only the contract,
+// It may import models, and what stands below that in the tree of docs/internals/architecture.md. Of models it uses only the contract,
 // and no broker.
 package faults
 

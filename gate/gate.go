@@ -7,7 +7,7 @@
 // For compare --against, it also judges sustainable rates (throughput.go), and lists the figures of both sides (benchmark.go).
 // A comparison is written for a terminal (render.go) or for a reviewer (markdown.go).
 //
-// It may import internal/auditrecord and report, and what stands below those in the tree of docs/architecture.md. So a program
+// It may import internal/auditrecord and report, and what stands below those in the tree of docs/internals/architecture.md. So a program
 // that compares results does not link the importer.
 package gate
 

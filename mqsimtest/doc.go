@@ -30,5 +30,5 @@
 //	-mqsim.realtime      run on the wall clock
 //	-mqsim.v             print each schedule before it runs
 //
-// It may import serve, and what stands below that in the tree of docs/architecture.md.
+// It may import serve, and what stands below that in the tree of docs/internals/architecture.md.
 package mqsimtest

@@ -4,7 +4,7 @@
 //
 // A format is one file with one format value and one line in the list below.
 //
-// It may import internal/advice and internal/explain, and what stands below those in the tree of docs/architecture.md. It has
+// It may import internal/advice and internal/explain, and what stands below those in the tree of docs/internals/architecture.md. It has
 // no use for the runner, since it reads only a result.
 package report
 

@@ -1,6 +1,6 @@
 package result
 
-// ObjectionKind identifies an Objection for programs. docs/formats.md lists the kinds; later releases may add some.
+// ObjectionKind identifies an Objection for programs. docs/reference/formats.md lists the kinds; later releases may add some.
 type ObjectionKind string
 
 // Objection is a harm that keeps a run from being all clear, whatever its scenario expects.

@@ -90,7 +90,7 @@ func faultOn(target, action string) string {
 
 // tableIn returns the table of a page of the manual that begins with some text.
 func tableIn(t *testing.T, page, head string) string {
-	manual, err := os.ReadFile("../docs/" + page)
+	manual, err := os.ReadFile("../docs/reference/" + page)
 	require.NoError(t, err)
 	_, table, found := strings.Cut(string(manual), head)
 	require.True(t, found, head)
@@ -99,7 +99,7 @@ func tableIn(t *testing.T, page, head string) string {
 }
 
 func actionsOfTheManual(t *testing.T) (actions []string) {
-	for _, m := range regexp.MustCompile("(?m)^\\| `([a-z-]+)` ").FindAllStringSubmatch(tableIn(t, "reference.md", "| action | extra keys"), -1) {
+	for _, m := range regexp.MustCompile("(?m)^\\| `([a-z-]+)` ").FindAllStringSubmatch(tableIn(t, "keys.md", "| action | extra keys"), -1) {
 		actions = append(actions, m[1])
 	}
 	require.Contains(t, actions, "client-crash")
@@ -131,7 +131,7 @@ func TestEveryFaultTakesEffectOrIsRefused(t *testing.T) {
 }
 
 func TestTheManualNamesTheFaultsThatMayHaveNoEffect(t *testing.T) {
-	table := tableIn(t, "scenarios.md", "| fault | has an effect only")
+	table := tableIn(t, "scenario.md", "| fault | has an effect only")
 	for _, action := range actionsOfTheManual(t) {
 		require.Equal(t, withoutEffect("rocketmq", "coordinator", action), strings.Contains(table, "`"+action+"`"), action)
 	}

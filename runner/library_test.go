@@ -135,7 +135,7 @@ func TestHeavyScenariosAreInTheLibrary(t *testing.T) {
 // meant to change results renews the baseline, so that it is seen in review.
 func TestLibraryMatchesItsBaseline(t *testing.T) {
 	testflag.Long(t)
-	const path = "../docs/ci/baseline.json"
+	const path = "testdata/library-baseline.json"
 	data, err := os.ReadFile(path)
 	require.NoError(t, err)
 	baseline, err := result.Read(path, data)

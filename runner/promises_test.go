@@ -17,7 +17,7 @@ import (
 )
 
 // promiseFile is generated: what each configuration does not promise, one table a model.
-const promiseFile = "../docs/promises.md"
+const promiseFile = "../docs/reference/guarantees.md"
 
 // column is a configuration that the page shows: what it is, and what it changes of the usual settings.
 type column struct{ title, is, change string }

@@ -120,7 +120,7 @@ func TestRulesAreShortAndExplained(t *testing.T) {
 }
 
 func TestListOfRules(t *testing.T) {
-	const path = "../docs/causes.md"
+	const path = "../docs/reference/causes.md"
 	var b strings.Builder
 	b.WriteString("# Causes\n\nEach cause in a report follows a rule. In [JSON](formats.md), a reason has its ID in `rule`, and those of the causes behind it\n" +
 		"in `because`. `mqsim explain ID` shows a rule with its kind and source, also in Chinese (`--lang zh`). A run fills in the\n" +

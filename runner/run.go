@@ -2,7 +2,7 @@
 // independent of each other, so they go on in parallel; inside a run there is one thread.
 //
 // It may import internal/advice, internal/explain and scenarios, and what stands below those in the tree of
-// docs/architecture.md.
+// docs/internals/architecture.md.
 package runner
 
 import (

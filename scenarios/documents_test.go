@@ -38,8 +38,8 @@ func TestReferenceHasEveryKey(t *testing.T) {
 }
 
 func TestReferenceIsOfTheTables(t *testing.T) {
-	text, err := os.ReadFile(filepath.Join("..", "docs", "reference.md"))
+	text, err := os.ReadFile(filepath.Join("..", "docs", "reference", "keys.md"))
 	require.NoError(t, err)
 	own, _, _ := strings.Cut(string(text), "\n## Formats of audit") // the command line adds the rest
-	require.Equal(t, Reference(), own, "go run ./cmd/mqsim explain --markdown > docs/reference.md")
+	require.Equal(t, Reference(), own, "go run ./cmd/mqsim explain --markdown > docs/reference/keys.md")
 }

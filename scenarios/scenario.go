@@ -2,7 +2,7 @@
 // problem of a file is found at once and reported with its place, what is wrong and what was
 // probably meant. What comes out are the types of faults, workload, models and checker.
 //
-// It may import internal/checker, faults and models, and what stands below those in the tree of docs/architecture.md.
+// It may import internal/checker, faults and models, and what stands below those in the tree of docs/internals/architecture.md.
 package scenarios
 
 import (

@@ -29,7 +29,7 @@
 // Only the loop reads the clock. It passes what clients send to the world at virtual times and records them, so a
 // session can be replayed exactly.
 //
-// It may import report and runner, and what stands below those in the tree of docs/architecture.md.
+// It may import report and runner, and what stands below those in the tree of docs/internals/architecture.md.
 package serve
 
 import (

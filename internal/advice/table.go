@@ -3,7 +3,7 @@
 //
 // The package reads scenarios and results only. The caller does the reruns.
 //
-// It may import internal/explain and scenarios, and what stands below those in the tree of docs/architecture.md.
+// It may import internal/explain and scenarios, and what stands below those in the tree of docs/internals/architecture.md.
 package advice
 
 import (

@@ -9,7 +9,7 @@
 //
 // Everything here is integer arithmetic: nanoseconds, counts, and result.Number for quotients.
 //
-// It may import faults and models, and what stands below those in the tree of docs/architecture.md.
+// It may import faults and models, and what stands below those in the tree of docs/internals/architecture.md.
 //
 // Each of its parts imports only those that stand lower in this list:
 //

@@ -1,5 +1,5 @@
 // Package explain holds what says why something happened in a run. Its parts read a finished run, or observe one without
-// changing it. They may import scenarios and what stands below that in the tree of docs/architecture.md, but never the runner.
+// changing it. They may import scenarios and what stands below that in the tree of docs/internals/architecture.md, but never the runner.
 //
 // Each of its parts imports only those that stand lower in this list:
 //

@@ -1,7 +1,7 @@
 // Package study holds the interview questions with their answers, the claims of study notes, the glossary and common
 // error messages, and finds the entry that answers what a user typed. The content is in the data folder.
 //
-// It may import scenarios, and what stands below that in the tree of docs/architecture.md. It runs nothing itself.
+// It may import scenarios, and what stands below that in the tree of docs/internals/architecture.md. It runs nothing itself.
 //
 // Each of its parts imports only those that stand lower in this list:
 //

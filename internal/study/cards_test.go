@@ -270,10 +270,10 @@ func listLibrarySystems(t *testing.T) string {
 
 func TestFilesAreGenerated(t *testing.T) {
 	for file, want := range map[string]string{
-		"../../docs/glossary.md":        Glossary(),
-		"../../docs/notes.md":           Notes(),
-		"../../scenarios/questions.txt": strings.Join(IDs(), "\n") + "\n",
-		"data/systems.txt":              listLibrarySystems(t),
+		"../../docs/reference/glossary.md": Glossary(),
+		"../../docs/reference/notes.md":    Notes(),
+		"../../scenarios/questions.txt":    strings.Join(IDs(), "\n") + "\n",
+		"data/systems.txt":                 listLibrarySystems(t),
 	} {
 		if testflag.Update() {
 			require.NoError(t, os.WriteFile(file, []byte(want), 0o644))

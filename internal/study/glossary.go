@@ -77,11 +77,11 @@ func (t *Term) Line() result.Text {
 	return line
 }
 
-// Glossary returns docs/glossary.md.
+// Glossary returns docs/reference/glossary.md.
 func Glossary() string {
 	var b strings.Builder
 	b.WriteString("# Glossary\n\nThe terms that mqsim uses, with their Chinese equivalents. `mqsim explain ID` gives the full answer. Metrics, faults\n" +
-		"and settings are in the [reference](reference.md). This page is generated from `internal/study/data/glossary.txt`.\n")
+		"and settings are in the [reference](keys.md). This page is generated from `internal/study/data/glossary.txt`.\n")
 	section := ""
 	for _, t := range Terms() {
 		if t.section != section {

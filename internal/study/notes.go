@@ -7,12 +7,12 @@ import (
 	"github.com/mqsim/mqsim/internal/study/course"
 )
 
-// Notes returns docs/notes.md: each claim with its verdict and evidence, and the commands that show the basic concepts.
+// Notes returns docs/reference/notes.md: each claim with its verdict and evidence, and the commands that show the basic concepts.
 func Notes() string {
 	var b strings.Builder
 	b.WriteString("# Claims from study notes, checked\n\n" +
 		"Study notes repeat these statements. Each has a verdict, and most name the built-in scenario and the expectation that\n" +
-		"show it: `mqsim run NAME` runs the scenario. `mqsim learn N` or `mqsim play N` opens [lesson](learn.md) N.\n" +
+		"show it: `mqsim run NAME` runs the scenario. `mqsim learn N` or `mqsim play N` opens [lesson](../guides/learn.md) N.\n" +
 		"`mqsim list --claims --markdown` generates this page.\n")
 	for _, broker := range Brokers {
 		fmt.Fprintf(&b, "\n## %s\n", brokerNames[broker])

@@ -74,7 +74,7 @@ func TestARepairHidesNoChangeOfAnotherFile(t *testing.T) {
 // readStatedLoad returns the paths and flags with which the manual states a load. All its pages must agree.
 func readStatedLoad(t *testing.T) (args string) {
 	t.Helper()
-	for _, page := range []string{"docs/capacity.md", "docs/ci/README.md"} {
+	for _, page := range []string{"docs/reference/capacity.md", "docs/reference/compare.md"} {
 		text, err := os.ReadFile(repo.Path(page))
 		require.NoError(t, err)
 		for _, m := range regexp.MustCompile(`MQSIM_FILES: (.*workload.*)`).FindAllStringSubmatch(string(text), -1) {

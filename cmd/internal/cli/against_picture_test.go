@@ -16,10 +16,10 @@ import (
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
-// The picture that leads docs/ci is the report of a real change.
+// The picture that leads the guide to CI is the report of a real change.
 func TestShownReportOfAPullRequest(t *testing.T) {
 	testflag.Long(t)
-	picture := repo.Path("docs/ci/report.svg")
+	picture := repo.Path("docs/images/ci-report.svg")
 
 	dir := filetree.NewRepository(t, nil)
 	require.NoError(t, os.CopyFS(dir, os.DirFS("testdata/gate/report/before")))

@@ -127,7 +127,7 @@ func TestAFixCostsOnlyItsOwnFall(t *testing.T) {
 	require.Equal(t, "./pay.yaml disk.bandwidth=1MB\n", acceptPrinted(t, out))
 }
 
-// The thresholds are those of docs/ci/github.yml. Another seed stands for any edit that only shifts the events.
+// The thresholds are those of examples/ci/github.yml. Another seed stands for any edit that only shifts the events.
 func TestAHarmlessEditRaisesNoAlertInTheHistory(t *testing.T) {
 	testflag.Long(t)
 	const scenario = "name: pay\nseed: 1\nduration: 30s\ndisk: {bandwidth: 1MB}\nworkload: {partitionsPerTopic: 6, producerRate: 10, messageSize: 10kB}\n" +

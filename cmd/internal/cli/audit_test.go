@@ -19,7 +19,7 @@ import (
 // The manual's commands for a running cluster find what was wrong with real clusters, and leave nothing unread.
 func TestRecipesForRunningClusters(t *testing.T) {
 	testflag.Long(t)
-	manual, err := os.ReadFile(repo.Path("docs/audit.md"))
+	manual, err := os.ReadFile(repo.Path("docs/reference/audit.md"))
 	require.NoError(t, err)
 	archive, err := txtar.ParseFile("testdata/running.txtar")
 	require.NoError(t, err)
@@ -54,7 +54,7 @@ func TestRecipesForRunningClusters(t *testing.T) {
 }
 
 func TestReferenceIsCurrent(t *testing.T) {
-	text, err := os.ReadFile(repo.Path("docs/reference.md"))
+	text, err := os.ReadFile(repo.Path("docs/reference/keys.md"))
 	require.NoError(t, err)
-	require.Equal(t, reference(), string(text), "go run ./cmd/mqsim explain --markdown > docs/reference.md")
+	require.Equal(t, reference(), string(text), "go run ./cmd/mqsim explain --markdown > docs/reference/keys.md")
 }

@@ -27,22 +27,22 @@ func TestShownComparisonInTheDocs(t *testing.T) {
 	for lang, suffix := range map[string]string{"en": "", "zh": ".zh-CN"} {
 		s := summarizeComparison(t, lang)
 		for theme := range palettes {
-			requireCurrent(t, repo.Path("docs/comparison."+theme+suffix+".svg"), drawPicture(s, theme))
+			requireCurrent(t, repo.Path("docs/images/comparison."+theme+suffix+".svg"), drawPicture(s, theme))
 		}
 		requireShown(t, repo.Path("README"+suffix+".md"), regexp.MustCompile(`<img [^>]*alt="([^"]*)"`), s.describe())
 
 		_, matrix, _ := strings.Cut(comparisonRun.print(t, "run", "comparison", "-f", "markdown", "--lang", lang), "\n\n") // the page has its own title
-		requireShown(t, repo.Path("docs/comparison"+suffix+".md"), section("matrix"), labelRows(matrix, lang))
+		requireShown(t, manualPage("comparison.md", lang), section("matrix"), labelRows(matrix, lang))
 	}
 
 	score := readRealCells(t).Score.En
-	requireShown(t, repo.Path("docs/fidelity.md"), section("score"), score+"\n")
+	requireShown(t, repo.Path("docs/accuracy.md"), section("score"), score+"\n")
 	figures := regexp.MustCompile(`(\d+) of (\d+)`).FindStringSubmatch(score)
 	require.Contains(t, read(repo.Path("README.md")), fmt.Sprintf("%s of its %s", figures[1], figures[2]))
 	require.Contains(t, read(repo.Path("README.zh-CN.md")), fmt.Sprintf("%s 项预测有 %s 项", figures[2], figures[1]))
 
 	m := composeComparison(t, "en")
-	requireShown(t, repo.Path("docs/comparison-cells.md"), section("cells"), labelRows(listSettings(comparisonRun.file, m)+listCells(t, m), "en"))
+	requireShown(t, repo.Path("docs/reference/cells.md"), section("cells"), labelRows(listSettings(comparisonRun.file, m)+listCells(t, m), "en"))
 }
 
 // labelRows puts the picture's name of each setup before the ID with which its row begins.

@@ -132,7 +132,7 @@ func lostOnRealBrokers(t *testing.T, name, system string) bool {
 	return countRealLosses(t, "comparison/"+name+"."+system+".*.json")+countSimilarLosses(t, name, system) > 0
 }
 
-// countSimilarLosses reads a run of a cell with other times or loads, as docs/incidents.md tells of them.
+// countSimilarLosses reads a run of a cell with other times or loads, as docs/broker-defects.md tells of them.
 func countSimilarLosses(t *testing.T, name, system string) int64 {
 	return countRealLosses(t, "comparison-"+name+"-"+system+".json")
 }

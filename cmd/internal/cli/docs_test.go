@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"context"
 	"os"
-	"path/filepath"
+	"path"
 	"regexp"
 	"strings"
 	"testing"
@@ -59,6 +59,14 @@ func TestShownReportIsTodays(t *testing.T) {
 	}
 }
 
+// manualPage returns the path of a page below docs. The Chinese pages have the same file names, in one folder.
+func manualPage(name, lang string) string {
+	if lang == "zh" {
+		return repo.Path("docs/zh/" + path.Base(name))
+	}
+	return repo.Path("docs/" + name)
+}
+
 // requireShown checks that a page has a report in the place that a pattern finds.
 func requireShown(t *testing.T, page string, place *regexp.Regexp, report string) {
 	t.Helper()
@@ -76,12 +84,11 @@ func requireShown(t *testing.T, page string, place *regexp.Regexp, report string
 // The manual's example of other seeds is the report of the scenario above it, and shows a loss that seed 1 lacks.
 func TestShownReportOfOtherSeeds(t *testing.T) {
 	testflag.Long(t)
-	docs := repo.Path("docs")
 	t.Chdir(t.TempDir())
 	command := oneRun{code: codeFail}
 	var scenario []byte
-	for lang, suffix := range map[string]string{"en": ".md", "zh": ".zh-CN.md"} {
-		page := filepath.Join(docs, "reading"+suffix)
+	for lang, name := range map[string]string{"en": "reference/report.md", "zh": "read-a-report.md"} {
+		page := manualPage(name, lang)
 		text, err := os.ReadFile(page)
 		require.NoError(t, err)
 		own := regexp.MustCompile("(?s)```yaml\n(.*?)```").FindSubmatch(text)[1]
@@ -108,7 +115,7 @@ func TestReadmesAgree(t *testing.T) {
 			}
 		}
 		for _, link := range regexp.MustCompile(`\]\((docs/[^)]+)\)`).FindAllStringSubmatch(string(text), -1) {
-			parts[page] = append(parts[page], strings.Replace(link[1], ".zh-CN", "", 1))
+			parts[page] = append(parts[page], strings.Replace(path.Base(link[1]), ".zh-CN", "", 1))
 		}
 	}
 	require.Greater(t, len(parts["README.md"]), 15)
@@ -131,7 +138,7 @@ func TestShownCommandsRun(t *testing.T) {
 	testflag.Long(t)
 	var shown []string
 	leftOut := regexp.MustCompile("--seeds|mqsim (serve|play)")
-	for _, page := range []string{"README.md", "deploy/archive/README.md", "docs/README.md", "docs/formats.md"} {
+	for _, page := range []string{"README.md", "deploy/archive/README.md", "docs/README.md", "docs/reference/formats.md"} {
 		text, err := os.ReadFile(repo.Path(page))
 		require.NoError(t, err)
 		for _, line := range regexp.MustCompile(`(?m)^(?:go run \./cmd/)?mqsim .*$`).FindAllString(string(text), -1) {

@@ -20,7 +20,7 @@ import (
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
-// jobCase is a pull request from testdata/gate/NAME/before to after, and what a job of docs/ci makes of it.
+// jobCase is a pull request from testdata/gate/NAME/before to after, and what a job of examples/ci makes of it.
 type jobCase struct {
 	name, job string
 	files     string // MQSIM_FILES; without them, the case is in scenarios/
@@ -31,7 +31,7 @@ type jobCase struct {
 	reports   map[string]string // a pattern for each file
 }
 
-// releasedJob is the former job for deployments, from docs/ci.
+// releasedJob is the former job for deployments.
 const releasedJob = "../../cmd/internal/cli/testdata/jobs-280b79d5/github-audit.yml"
 
 var histories = map[string]string{"rates.json": `rabbitmq / healthy / sustainable_throughput`, "failures.json": `rabbitmq / dies / write_downtime`}
@@ -76,7 +76,7 @@ func TestJobs(t *testing.T) {
 	testflag.Long(t)
 	for _, c := range jobCases {
 		t.Run(c.name+"/"+filepath.Base(c.job), func(t *testing.T) {
-			j, err := readJob(filepath.Join(repo.Path("docs/ci"), c.job), c.pipeline == "main", true)
+			j, err := readJob(filepath.Join(repo.Path("examples/ci"), c.job), c.pipeline == "main", true)
 			require.NoError(t, err)
 			dir, env := c.checkOut(t, j.depth)
 			require.Equal(t, strconv.FormatBool(j.depth > 0), filetree.Git(t, dir, "rev-parse", "--is-shallow-repository"))
@@ -165,7 +165,7 @@ var slowCPUs = strings.NewReplacer(
 	"[throughput > 100]}\n", "[throughput > 100]}\ncpu: {cores: 1, speed: 0.02}\n",
 )
 
-// slowDown makes the rates of a case cheap to measure. The files themselves stay realistic, because docs/performance.md times them.
+// slowDown makes the rates of a case cheap to measure. The files themselves stay realistic, because docs/reference/performance.md times them.
 func slowDown(t *testing.T, dir string) {
 	t.Helper()
 	top, _ := filepath.Glob(filepath.Join(dir, "*.y*ml"))

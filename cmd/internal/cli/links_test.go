@@ -41,7 +41,7 @@ func TestLinksOfTheManualLeadSomewhere(t *testing.T) {
 		require.NoError(t, err)
 		pages = append(pages, found...)
 	}
-	require.Contains(t, pages, repo.Path("docs/serve.md"))
+	require.Contains(t, pages, repo.Path("docs/reference/serve.md"))
 	require.Regexp(t, markdownLink, proseOf(t, repo.Path("README.md")))
 
 	for _, page := range pages {

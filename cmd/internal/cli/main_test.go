@@ -93,7 +93,7 @@ func TestScripts(t *testing.T) {
 		Condition:           condition,
 		Setup: func(e *testscript.Env) error {
 			e.Setenv("LANG", "C.UTF-8")
-			e.Setenv("CI_DOCS", repo.Path("docs/ci"))
+			e.Setenv("CI_DOCS", repo.Path("examples/ci"))
 			e.Setenv("RELEASED_JOBS", repo.Path("cmd/internal/cli/testdata/jobs-"))
 			cache, err := exec.Command("go", "env", "GOCACHE").Output()
 			e.Setenv("GOCACHE", strings.TrimSpace(string(cache)))

@@ -122,7 +122,7 @@ func TestEveryOutputTellsEveryObjection(t *testing.T) {
 	require.Len(t, plantedHarms, len(impact.Grounds), "each kind needs a row in plantedHarms")
 	for _, g := range impact.Grounds {
 		require.Contains(t, plantedHarms, g.Kind)
-		assert.Contains(t, read(repo.Path("docs/formats.md")), "`"+string(g.Kind)+"`")
+		assert.Contains(t, read(repo.Path("docs/reference/formats.md")), "`"+string(g.Kind)+"`")
 		words := regexp.MustCompile(plantedHarms[g.Kind].words + "|(?i:" + string(g.Label) + `)|"kind": "` + string(g.Kind) + `", "runs"`)
 
 		for seed, which := range []string{"chosen seed", "other seed"} {

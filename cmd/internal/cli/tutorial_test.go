@@ -3,7 +3,6 @@ package cli
 import (
 	"fmt"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -12,7 +11,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/testutil/filetree"
-	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
@@ -53,8 +51,8 @@ var tutorialClaims = []tutorialClaim{
 // Both tutorials have the same commands, exit codes and edits, so TestTutorialWorks follows only the English one.
 func TestTutorialsAgree(t *testing.T) {
 	var steps [2][]codeBlock
-	for i, page := range []string{"tutorial.md", "tutorial.zh-CN.md"} {
-		for _, block := range readBlocks(t, repo.Path("docs/"+page)) {
+	for i, lang := range []string{"en", "zh"} {
+		for _, block := range readBlocks(t, manualPage("tutorial.md", lang)) {
 			if block.kind == "text" { // a report, in the page's language
 				block.text = ""
 			}
@@ -70,12 +68,11 @@ func TestTutorialsAgree(t *testing.T) {
 
 // A reader who follows the tutorial in an empty folder gets the exit codes and the reports that it shows.
 func TestTutorialWorks(t *testing.T) {
-	docs := repo.Path("docs")
 	filetree.RequireGit(t)
 	t.Chdir(t.TempDir())
 
-	reader := tutorialReader{docs: docs, claims: tutorialClaims}
-	for _, block := range readBlocks(t, filepath.Join(docs, "tutorial.md")) {
+	reader := tutorialReader{claims: tutorialClaims}
+	for _, block := range readBlocks(t, manualPage("tutorial.md", "en")) {
 		switch block.kind {
 		case "sh":
 			for line := range strings.Lines(block.text) {
@@ -131,7 +128,6 @@ func editTutorialFile(t *testing.T, block codeBlock) {
 
 // tutorialReader runs the tutorial's commands in the working directory.
 type tutorialReader struct {
-	docs     string
 	claims   []tutorialClaim // of the commands that are still to come
 	excerpts int             // how many it has checked
 }
@@ -196,10 +192,9 @@ func (r *tutorialReader) runMqsim(t *testing.T, line string, args []string) {
 		printed["zh"] = printIn("zh")
 	}
 	place := regexp.MustCompile(fmt.Sprintf("(?s)(?:.*?```text\n){%d}(.*?)```", r.excerpts))
-	pages := map[string]string{"en": "tutorial.md", "zh": "tutorial.zh-CN.md"}
 	for lang, out := range printed {
 		excerpt := regexp.MustCompile(claim.excerpt).FindStringSubmatch(out)
 		require.NotNil(t, excerpt, "%s in %s", line, lang)
-		requireShown(t, filepath.Join(r.docs, pages[lang]), place, excerpt[1])
+		requireShown(t, manualPage("tutorial.md", lang), place, excerpt[1])
 	}
 }

@@ -353,10 +353,10 @@ var (
 	keyName    = regexp.MustCompile(`[a-z0-9_]+`)
 )
 
-// documented returns the places, sorted, whose keys all stand in docs/formats.md. Only those are guaranteed.
+// documented returns the places, sorted, whose keys all stand in docs/reference/formats.md. Only those are guaranteed.
 func (s shapes) documented(t *testing.T) (places []string) {
 	t.Helper()
-	manual, err := os.ReadFile(repo.Path("docs/formats.md"))
+	manual, err := os.ReadFile(repo.Path("docs/reference/formats.md"))
 	require.NoError(t, err)
 	known := map[string]bool{"en": true, "zh": true} // the keys of every text
 	for _, code := range quotedCode.FindAllString(string(manual), -1) {
@@ -371,6 +371,6 @@ func (s shapes) documented(t *testing.T) (places []string) {
 			places = append(places, place)
 		}
 	}
-	require.NotEmpty(t, places, "docs/formats.md has no key of this format")
+	require.NotEmpty(t, places, "docs/reference/formats.md has no key of this format")
 	return places
 }

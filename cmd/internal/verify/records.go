@@ -40,7 +40,7 @@ func RecordsOf(sc *scenarios.Scenario) []Record {
 // Summary says whether the run confirms the simulation.
 func (r Record) Summary() i18n.Text {
 	if len(r.Differs) > 0 {
-		return i18n.Textf("%s: a real cluster differs in %s (%s, %s); see docs/fidelity.md", r.System, i18n.Names(r.Differs), r.Broker, r.Date)
+		return i18n.Textf("%s: a real cluster differs in %s (%s, %s); see docs/accuracy.md", r.System, i18n.Names(r.Differs), r.Broker, r.Date)
 	}
 	return i18n.Textf("%s: the current model is confirmed on a real cluster (%s, %s)", r.System, r.Broker, r.Date)
 }

@@ -48,10 +48,10 @@ func TestKafka(t *testing.T) {
 		sent := slices.ContainsFunc(responses, func(r kafkaResponse) bool { return r.key == key })
 		assert.True(t, sent || ours[name] == "", "%s is served, but no case sends it", name)
 	}
-	manual, err := os.ReadFile(repo.Path("docs/serve.md"))
+	manual, err := os.ReadFile(repo.Path("docs/reference/serve.md"))
 	require.NoError(t, err)
 	rows := requestTable(ours, versionsIn(read(t, "testdata/kafka-4.1.0.txt")))
-	assert.True(t, strings.Contains(string(manual), rows), "the table of Kafka's requests in docs/serve.md needs the rows\n%s", rows)
+	assert.True(t, strings.Contains(string(manual), rows), "the table of Kafka's requests in docs/reference/serve.md needs the rows\n%s", rows)
 	t.Run("Java parser", func(t *testing.T) { checkWithJava(t, client4, responses) })
 }
 

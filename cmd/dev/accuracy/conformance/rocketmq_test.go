@@ -61,12 +61,12 @@ func TestRocketMQ(t *testing.T) {
 		assert.True(t, used[code], "no case sends %s", name)
 		served = append(served, name)
 	}
-	manual, err := os.ReadFile(repo.Path("docs/serve.md"))
+	manual, err := os.ReadFile(repo.Path("docs/reference/serve.md"))
 	require.NoError(t, err)
 	for _, row := range regexp.MustCompile(`(?m)^\| (?:broker|name server)[^|]*\| ([A-Z_2, ]+) \|$`).FindAllSubmatch(manual, -1) {
 		documented = append(documented, strings.Split(string(row[1]), ", ")...)
 	}
-	assert.ElementsMatch(t, served, documented, "the table of RocketMQ's requests in docs/serve.md")
+	assert.ElementsMatch(t, served, documented, "the table of RocketMQ's requests in docs/reference/serve.md")
 }
 
 // rocket is a connection to the broker and one to the name server. A case has a topic with two queues and a group,

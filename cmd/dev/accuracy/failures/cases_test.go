@@ -46,7 +46,7 @@ func TestEveryStoredRunCounts(t *testing.T) {
 }
 
 // TestRealRuns compares today's models with the stored runs. Exactly the figures that a case lists are surprises.
-// With -exhaustive it compares all of them, because docs/fidelity.md counts all.
+// With -exhaustive it compares all of them, because docs/accuracy.md counts all.
 func TestRealRuns(t *testing.T) {
 	const sample = 7       // of the random runs; it takes the brokers and their modes in turn
 	const quickSample = 12 // of the rest

@@ -17,7 +17,7 @@ import (
 
 // This file writes what is published of the comparison's real runs. The tests of cmd/internal/cli take it to the manual and the page.
 
-// furtherCases are not in the table, and run for docs/incidents.md.
+// furtherCases are not in the table, and run for docs/broker-defects.md.
 var furtherCases = []string{"freeze", "split"}
 
 // difference is a cell whose real runs today's models do not agree with.

@@ -1,4 +1,4 @@
-// Command realruns keeps the runs on real brokers that docs/fidelity.md rests on. It runs in the root of the repository:
+// Command realruns keeps the runs on real brokers that docs/accuracy.md rests on. It runs in the root of the repository:
 //
 //	realruns run SEEDS      verifies the random scenarios of these seeds on real brokers, unless they are stored
 //	realruns cells [CELL…]  runs the comparison's failures, or those named as CASE or CASE/SETUP, unless they are stored

@@ -16,7 +16,7 @@ import (
 // This file writes what is published of the stored runs.
 
 const (
-	fidelityPage = "docs/fidelity.md"
+	fidelityPage = "docs/accuracy.md"
 	runsPage     = realDir + "/README.md"
 	recordsFile  = "cmd/internal/verify/records.json"
 )
@@ -96,7 +96,7 @@ func ofBroker(cases []*realCase, name string) []*realCase {
 	return sliceutil.Filter(cases, func(c *realCase) bool { return strings.EqualFold(c.stored.Model, name) })
 }
 
-// scoreSection returns the section of docs/fidelity.md.
+// scoreSection returns the section of docs/accuracy.md.
 func scoreSection(cases []*realCase) string {
 	return scoreHead + scoreRow("built-in and random scenarios", blindRuns(cases)) +
 		scoreRow("of these: random ones on current broker versions", blindRuns(newestRound.casesOf(cases))) +

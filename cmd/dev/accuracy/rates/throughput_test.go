@@ -50,13 +50,14 @@ func TestPage(t *testing.T) {
 	ranges, kinds := scoreKinds(trials, rows)
 
 	for _, part := range []struct{ page, name, want string }{
-		{repo.Path("docs/fidelity.md"), "real rates", scoreTrials(trials)},
-		{repo.Path("docs/fidelity.md"), "ranges", kinds},
+		{repo.Path("docs/accuracy.md"), "real rates", scoreTrials(trials)},
+		{repo.Path("docs/accuracy.md"), "ranges", kinds},
 		{repo.Path("docs/comparison.md"), "real prices",
 			listPrices(trials, "| setup | one send, ms: real | simulated | traffic: real | simulated | sustainable throughput: two real boots | simulated |")},
-		{repo.Path("docs/comparison.zh-CN.md"), "real prices", listPrices(trials, "| 部署 | 单次发送（毫秒）：实测 | 模拟 | 流量：实测 | 模拟 | 可持续吞吐量：两次启动的实测 | 模拟 |")},
+		{repo.Path("docs/zh/comparison.md"), "real prices",
+			listPrices(trials, "| 部署 | 单次发送（毫秒）：实测 | 模拟 | 流量：实测 | 模拟 | 可持续吞吐量：两次启动的实测 | 模拟 |")},
 		{"README.md", "trials", listTrials(trials)},
-		{repo.Path("docs/fidelity.md"), "throughput", scores("score", rows)},
+		{repo.Path("docs/accuracy.md"), "throughput", scores("score", rows)},
 		{"README.md", "scores", scores("earlier sources | fresh sources", sliceutil.Filter(rows, earlier), sliceutil.Filter(rows, fresh))},
 		{"README.md", "rates", group("Fresh sources", true, sources, rows) + group("Earlier sources", false, sources, rows)},
 	} {

@@ -93,7 +93,7 @@ func (l layers) check(pkg string, imports ...string) (problems []string) {
 
 // readTree returns the tree of the manual.
 func readTree(t *testing.T) layers {
-	manual, err := os.ReadFile(repo.Path("docs/architecture.md"))
+	manual, err := os.ReadFile(repo.Path("docs/internals/architecture.md"))
 	require.NoError(t, err)
 	_, section, found := strings.Cut(string(manual), "\n## The tree\n")
 	require.True(t, found)
@@ -122,7 +122,7 @@ func TestEachFolderOfTheTreeSaysWhatItMayImport(t *testing.T) {
 
 func TestImportsFollowTheManual(t *testing.T) {
 	tree := readTree(t)
-	orders := map[string]layers{"docs/architecture.md": tree}
+	orders := map[string]layers{"docs/internals/architecture.md": tree}
 	for folder := range tree.line {
 		if _, parts, found := strings.Cut(packageComment(t, folder), partsFollow); found {
 			orders["the package comment of "+folder] = parseLayers(folder, parts)

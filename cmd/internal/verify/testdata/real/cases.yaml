@@ -1,4 +1,4 @@
-# The real runs of docs/fidelity.md. `file` is a report of `mqsim verify -f json` in this folder, and `system` chooses among
+# The real runs of docs/accuracy.md. `file` is a report of `mqsim verify -f json` in this folder, and `system` chooses among
 # several in it. `differs` has each figure that today's models miss, with the reason and the bounds of every seed's prediction.
 # `again` is a later run, after a correction of verify itself: today's models are compared with it, and the blind score stays that of the first.
 - {file: failover, system: kafka, case: "ZooKeeper; leader killed"}
