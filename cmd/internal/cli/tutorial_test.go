@@ -50,20 +50,9 @@ var tutorialClaims = []tutorialClaim{
 
 // Both tutorials have the same commands, exit codes and edits, so TestTutorialWorks follows only the English one.
 func TestTutorialsAgree(t *testing.T) {
-	var steps [2][]codeBlock
-	for i, lang := range []string{"en", "zh"} {
-		for _, block := range readBlocks(t, manualPage("tutorial.md", lang)) {
-			if block.kind == "text" { // a report, in the page's language
-				block.text = ""
-			}
-
-			block.text = lineComment.ReplaceAllString(shownExitCode.ReplaceAllString(block.text, "exit $1 # "), "")
-			steps[i] = append(steps[i], block)
-		}
-	}
-
-	require.NotEmpty(t, steps[0])
-	require.Equal(t, steps[0], steps[1])
+	english := withoutLanguage(parseBlocks(read(manualPage("tutorial.md", "en"))))
+	require.NotEmpty(t, english)
+	require.Equal(t, english, withoutLanguage(parseBlocks(read(manualPage("tutorial.md", "zh")))))
 }
 
 // A reader who follows the tutorial in an empty folder gets the exit codes and the reports that it shows.
@@ -72,7 +61,7 @@ func TestTutorialWorks(t *testing.T) {
 	t.Chdir(t.TempDir())
 
 	reader := tutorialReader{claims: tutorialClaims}
-	for _, block := range readBlocks(t, manualPage("tutorial.md", "en")) {
+	for _, block := range parseBlocks(read(manualPage("tutorial.md", "en"))) {
 		switch block.kind {
 		case "sh":
 			for line := range strings.Lines(block.text) {
@@ -88,12 +77,8 @@ func TestTutorialWorks(t *testing.T) {
 	require.Empty(t, reader.claims, "the tutorial has fewer commands than claims")
 }
 
-func readBlocks(t *testing.T, page string) (blocks []codeBlock) {
-	t.Helper()
-	text, err := os.ReadFile(page)
-	require.NoError(t, err)
-
-	for _, match := range fencedBlock.FindAllStringSubmatch(string(text), -1) {
+func parseBlocks(page string) (blocks []codeBlock) {
+	for _, match := range fencedBlock.FindAllStringSubmatch(page, -1) {
 		blocks = append(blocks, codeBlock{kind: match[1], text: match[2]})
 	}
 	return blocks
