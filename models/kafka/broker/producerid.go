@@ -16,6 +16,8 @@ const pidBlock = 1000
 const pidPath = "/latest_producer_id_block"
 
 // producerIDs hands out producer ids from a block that was reserved in ZooKeeper (ZkProducerIdManager).
+//
+// Unlike in Kafka, a broker holds a request until it has reserved some ids, and with ZooKeeper it never asks the controller for them.
 type producerIDs struct {
 	next, end int64
 	asking    bool

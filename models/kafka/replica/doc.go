@@ -14,6 +14,9 @@
 // wants into the ISR. A fetch visits only these. What Kafka would note for the others at every fetch
 // ("caught up at t") is implied by the time of the session's last fetch and written down at the moment
 // when it begins to matter, which is the next append.
+//
+// Unlike in Kafka, a follower decides on index entries once for each append, and not for each batch. Up to 0.10, a follower whose log ends within
+// a batch of the leader's cuts its log to that batch, where Kafka took single records.
 package replica
 
 import (

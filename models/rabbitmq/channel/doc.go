@@ -2,4 +2,7 @@
 // and what a channel has of the queues that it publishes to and consumes from. Server is what they share.
 //
 // A publish waits in the channel's window until every process that it was sent to has confirmed it or is gone: see confirm.go.
+//
+// Unlike in RabbitMQ from 4.1.5, a channel with 32 pending commands to a quorum queue resends them after 10 s too, and not only when a
+// leader announces itself.
 package channel

@@ -4,4 +4,7 @@
 //
 // A mirror becomes master in three steps: memberDown and recordDeath (death.go) have the master's death recorded 100 ms after
 // its 'DOWN', tables.Apply picks the oldest mirror, and that one promotes itself when it sees the record (promote.go).
+//
+// Unlike in RabbitMQ, a mirror that crashes before its join is committed stays in the queue's record and ring. Broadcasts that are unsent
+// when the last mirror leaves can reach the next mirror. The batches of a synchronisation are sent one at a time, and not ahead on credit.
 package classic

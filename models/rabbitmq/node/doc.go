@@ -6,6 +6,9 @@
 // The VM, the tables, queues of each type and channels are packages of their own, each with an environment that envs.go provides. Here
 // are what boots and stops them, the node monitor with its handling of partitions, alarms and an operator's commands. The file of each
 // part names the source files of rabbitmq-server whose rules it follows.
+//
+// Unlike in RabbitMQ, stop_app does not wait for silent nodes; only the shutdown of a whole node does, from 3.13. If the new leader of Khepri
+// or of the stream coordinator lags, a drain keeps the old leader, where RabbitMQ asks the new one to campaign and pauses the old for up to 30 s.
 package node
 
 import (

@@ -6,4 +6,6 @@
 // the write-ahead log (ra_log_wal.erl) and of segments (ra_log_segment.erl) are Ra's, byte for byte, with their checksums. The command
 // inside a frame, which Ra writes as an Erlang term, has an encoding of the model's own, with the message's body as it came. Ra keeps
 // terms and votes in a DETS table; here they are a log of small records with checksums.
+//
+// Unlike in Ra, a read fault on a segment has no effect while the segment is in the page cache.
 package ra

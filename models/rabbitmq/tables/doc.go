@@ -4,4 +4,7 @@
 //
 // A Database brings the same changes to all nodes. Below it is Mnesia (mnesia.go), where the oldest running node orders them and
 // each side of a partition goes on alone, or Khepri (khepri.go), a Raft log that needs a majority.
+//
+// Unlike in Mnesia, there are no locks on single records, and a transaction does not wait for every node's commit. The node that orders
+// transactions waits for the others only to grant a lock. Khepri's minority side does not retry removing an auto-delete queue's record, as 4.2 does.
 package tables

@@ -38,6 +38,9 @@ func (b *Broker) heartbeatRegistry() {
 
 // startActing begins the heartbeats; a master asks who else of its group lives before it registers
 // (BrokerPreOnlineService.java@5.3.3).
+//
+// Unlike in RocketMQ, where any broker waits for its group if totalReplicas is above 1, a master always waits and a slave never does.
+// The master takes offsets from the first slave only.
 func (b *Broker) startActing() {
 	b.p.Every(heartbeatEvery, timerBeatNS, 0)
 	b.isolated = b.cfg.isMaster()

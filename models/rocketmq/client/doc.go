@@ -10,6 +10,10 @@
 // its deadline and its connection is closed with it (closeSocketIfTimeout); an asynchronous one ends at
 // the first scan of the response table, once a second, that is a second after its deadline
 // (NettyRemotingAbstract.scanResponseTable). Rules name the Java class that they follow.
+//
+// Unlike in RocketMQ, heartbeats are not sent broker by broker, and their phase is independent of the route poll's (the real two are 1 s apart).
+// Clients are spread evenly over the NameServers instead of choosing one at random. Before 5.3, POP does not wait for connects.
+// A delay on a transactional message is always ignored, though the real client may refuse it.
 package client
 
 import (

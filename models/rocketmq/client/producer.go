@@ -207,7 +207,7 @@ func (p *Producer) attempt(i uint32) {
 	s.tries++
 	s.sent = now
 	left := s.begun + p.cfg.Timeout - now
-	// sendDefaultImpl would retry within the very millisecond of the timeout, but a real client is rarely that fast (docs/reference/models.md).
+	// Unlike in sendDefaultImpl, there is no retry within the very millisecond of the timeout. A real client is rarely that fast.
 	if left <= 0 && s.tries > 1 {
 		p.proc.Probe("rocketmq-producer-budget-gone")
 		s.last = budgetGone

@@ -6,6 +6,9 @@
 // a majority that loses power together loses acknowledged entries. A member whose leader is silent first
 // asks for votes in the old term, in which everybody has voted, and only then in the next one. A leader
 // steps down when no majority has answered its heartbeats for three intervals.
+//
+// Unlike in DLedger, a push is not retried after 1 s; the next heartbeat, within 2 s, resumes replication. A follower appends nothing above
+// 90 % disk usage, but notices that, and deletes files, only at the broker's periodic checks. The real one does both every 100 ms.
 package dledger
 
 import (

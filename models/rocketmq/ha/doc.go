@@ -8,6 +8,12 @@
 //
 // In controller mode (SyncSet, Epochs) a slave first compares epochs with its master and cuts off what the two do not
 // share, and the master keeps the SyncStateSet.
+//
+// After an election in controller mode, a NameServer can still give a slave the former master's address. If that master is frozen, the slave
+// waits until it resumes, because the handshake has no timeout. If it is unreachable, the slave's metadata requests delay the registration
+// that brings the new address.
+//
+// Unlike in RocketMQ, those requests delay a registration only in controller mode.
 package ha
 
 import (

@@ -57,6 +57,11 @@
 // LMQ, batch consume queues, consume queue extension files, bloom filters for SQL subscriptions, warm-up of mapped
 // files, duplicationEnable, DLedger.
 //
+// # Flushing
+//
+// Unlike in RocketMQ, SYNC_FLUSH flushes a message that no send waits for only with the next send, and not within 10 ms. Nor does it
+// pause 1 ms before a second flush, as RocketMQ does from 5.2.
+//
 // # Sources
 //
 // Rules cite RocketMQ 4.9.8 by class of org.apache.rocketmq.store unless another version is named.
