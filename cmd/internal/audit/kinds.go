@@ -13,6 +13,9 @@ import (
 )
 
 // This file groups all partitions and queues by what decides their outcome in a failure.
+//
+// In Kafka that is the number of replicas, how many of them share a zone or a machine, and the decisive settings. In RabbitMQ it is the
+// queue's type, its policy and its number of members, as GET /api/queues lists them or else as declared. The zones of members are not read.
 
 // kind stands for the partitions or queues that behave alike in a failure.
 type kind struct {

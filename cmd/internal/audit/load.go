@@ -19,7 +19,8 @@ import (
 //
 //   - A live stream measures downtime. Its consumers keep up, and its load ends with the failure.
 //   - A peak stream has a burst when the failure occurs, and goes on after the repair. Its consumer keeps up, so it can
-//     have read what the broker then loses, and skip the messages that get the same offsets.
+//     have read what the broker then loses, and skip the messages that get the same offsets. Before 5.3, a RocketMQ
+//     master serves messages before it flushes them, so that happens even with SYNC_FLUSH.
 //   - A backlog stream has the same load and no consumer, because a message that was delivered does not count as lost.
 //     The checker reads it when the cluster has recovered, as the latest possible consumer would.
 

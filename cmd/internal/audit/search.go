@@ -12,6 +12,9 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
+// This file searches for fixes. It takes the problems in the order of sortProblems, and tests each candidate on top of the fixes that
+// it has already accepted, so a report must list them in that order. If no single change prevents a loss, it tries the safest settings together.
+
 // maxFixes bounds the fixes and migrations of one cluster.
 const maxFixes = 12
 

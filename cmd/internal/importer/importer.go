@@ -10,6 +10,9 @@
 // Nothing is executed: shell code, Helm templates, Kustomize files and Ansible's tasks are evaluated in memory. What no
 // reader took, and is not known to be harmless, is named as not read.
 //
+// A deployment that cannot start is simulated as if it had started, and a start-up check reports the fault. The check says
+// "probably" if something outside the files may prevent it.
+//
 // Users, passwords and permissions are not read. Messages never quote a line, or a value of an unknown setting.
 //
 // It may import exit, limits and the packages outside cmd.

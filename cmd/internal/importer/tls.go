@@ -12,6 +12,8 @@ import (
 )
 
 // This file finds which connections of a cluster use TLS.
+//
+// The TLS settings of cp-ansible, Confluent for Kubernetes, Koperator, RabbitMQ's charts and Spring Boot are not read.
 
 // noteTLS takes the encryption of the first broker for that of the cluster. The clients' own settings decide for them.
 func (r *clusterReader) noteTLS(c *Cluster, machines []*deployment.Machine) {

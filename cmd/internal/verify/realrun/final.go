@@ -12,7 +12,8 @@ import (
 // choicesLimit is how long a library may take to list its partitions. One that is blocked does not respond.
 const choicesLimit = 5 * sim.Second
 
-// sendFinal tests whether writes have recovered, as a simulated run does.
+// sendFinal tests whether writes have recovered, as a simulated run does. A message without an acknowledgement must reach a consumer,
+// because the logs of real brokers are not inspected.
 func (r *run) sendFinal() {
 	r.progress(i18n.T("sending once to each partition, to test whether writes have recovered"))
 	r.askChoices()

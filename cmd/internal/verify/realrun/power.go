@@ -15,6 +15,7 @@ func DropsUnflushed(f faults.Spec) bool {
 }
 
 // mirrorPower switches the real hosts off and on as their shadows are. Those that have failed together do so in one request.
+// A host returns with a new network stack, which resets old connections. Torn writes and a drive's volatile cache are not played.
 func (r *run) mirrorPower() {
 	var losses []sandbox.PowerLoss
 	for _, h := range r.world.Hosts {

@@ -10,6 +10,8 @@ import (
 
 // The checker tells downtime from lag by whether a failure kept a group from reading a partition. A simulation asks its
 // model. A real run knows what the injector has done, which partitions the consumers own, and who leads them.
+// So a consumer's backoff can count as lag here and as downtime in a simulation, and the reverse holds for messages that a busy
+// consumer fetched before the failure.
 
 // period is a part of the time since the start of the load.
 type period struct{ from, to sim.Time }

@@ -4,6 +4,8 @@
 // simulation's workload.Driver and faults.Injector in it. Each of its programs is a shadow of a real process: what the
 // injector does to the shadow is done to the process, and what the process reports goes to the application. Both kinds of
 // run therefore read a scenario in the same way, and leave the same kind of history.
+//
+// RocketMQ's clients start with the load, so every real run has the same phase of their 30 s timers, whereas the seeds vary it.
 package realrun
 
 import (

@@ -1,4 +1,8 @@
 // Package ansible reads Ansible projects: it evaluates their inventories, variables and tasks for each host.
+//
+// Only a real run knows gathered facts, the results of tasks and vaults. So a setting that depends on one keeps its default, with a warning,
+// a task whose condition depends on one is taken to run, and so is every handler. The settings of a role outside the project are
+// guessed from the names of its variables.
 package ansible
 
 import (
