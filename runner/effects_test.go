@@ -99,7 +99,7 @@ func tableIn(t *testing.T, page, head string) string {
 }
 
 func actionsOfTheManual(t *testing.T) (actions []string) {
-	for _, m := range regexp.MustCompile("(?m)^\\| `([a-z-]+)` ").FindAllStringSubmatch(tableIn(t, "keys.md", "| action | extra keys"), -1) {
+	for _, m := range regexp.MustCompile("(?m)^\\| `([a-z-]+)` ").FindAllStringSubmatch(tableIn(t, "faults.md", "| action | extra keys"), -1) {
 		actions = append(actions, m[1])
 	}
 	require.Contains(t, actions, "client-crash")

@@ -14,7 +14,7 @@ import (
 // where validity depends on the rest of the file.
 func Schema() []byte { return grammar().Schema() }
 
-// Reference returns docs/reference/keys.md, without the tables of audit at its end.
+// Reference returns the tables of keys, faults, metrics and settings, in Markdown.
 func Reference() string { return grammar().Reference() }
 
 // grammar describes the scenario language to the generators.

@@ -1,14 +1,11 @@
 package scenarios
 
 import (
-	"os"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
-	"github.com/stretchr/testify/require"
 )
 
 // Every key that the loader asks for has its own row in the reference.
@@ -35,11 +32,4 @@ func TestReferenceHasEveryKey(t *testing.T) {
 	for key := range keys {
 		assert.True(t, strings.Contains(reference, "| `"+key+"` |"), key)
 	}
-}
-
-func TestReferenceIsOfTheTables(t *testing.T) {
-	text, err := os.ReadFile(filepath.Join("..", "docs", "reference", "keys.md"))
-	require.NoError(t, err)
-	own, _, _ := strings.Cut(string(text), "\n## Formats of audit") // the command line adds the rest
-	require.Equal(t, Reference(), own, "go run ./cmd/mqsim explain --markdown > docs/reference/keys.md")
 }

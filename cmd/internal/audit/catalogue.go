@@ -142,26 +142,27 @@ func listOtherIDs(model string) (ids []string) {
 // Reference returns the tables of findings and of start-up checks, in Markdown.
 func Reference() string {
 	var b strings.Builder
-	b.WriteString("\n## Findings of audit\n\nA rule of SARIF is the broker and one of these IDs, such as `kafka/min-insync`. " +
-		"A loss or an outage without a fix has the ID of its failure,\nsuch as `disk-lost`.\n\n| ID | meaning | `--ignore` |\n|:---|:---|:---|\n")
+	b.WriteString("\n## Findings of audit\n\nEach finding has an ID. SARIF puts the broker before it, as in `kafka/min-insync`.\n" +
+		"A loss or downtime that has no fix gets the ID of its failure, such as `disk-lost`.\n\n| ID | meaning | `--ignore` takes it |\n|:---|:---|:---|\n")
 	cell := func(text string) string { return strings.ReplaceAll(layout.Escape(text), "|", `\|`) }
 	for _, r := range catalogue {
 		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", r.id, cell(string(r.summary)), map[bool]string{true: "yes", false: "no"}[r.ignorable])
 	}
 
-	b.WriteString("\nThe other fixes are named after a setting. Of these, `--ignore` takes only `" + blockedPublish + "` and `" + requireSendOK + "`.\n" +
-		"\n| broker | IDs |\n|:---|:---|\n")
+	b.WriteString("\nAny other finding is named after the setting that fixes it. Of these IDs, `--ignore` takes only `" + blockedPublish + "` and `" +
+		requireSendOK + "`.\n\n| broker | IDs |\n|:---|:---|\n")
 	for _, model := range []string{kafka, rocketmq, rabbitmq} {
 		fmt.Fprintf(&b, "| %s | `%s` |\n", model, strings.Join(listOtherIDs(model), "`, `"))
 	}
 
-	b.WriteString("\nThe finding `" + auditrecord.KnownDefect + "` lists these [defects](audit.md#known-defects). `--ignore` takes each of them, and `" +
+	b.WriteString("\nThe finding `" + auditrecord.KnownDefect + "` names these [defects of a version](audit.md). `--ignore` takes each, and `" +
 		ownLimits + "`.\n\n| broker | IDs |\n|:---|:---|\n")
 	for _, model := range []string{kafka, rocketmq, rabbitmq} {
 		fmt.Fprintf(&b, "| %s | `%s` |\n", model, strings.Join(idsOf(defects[model]), "`, `"))
 	}
 
-	b.WriteString("\n## Start-up checks\n\n`mqsim audit --ignore ID` suppresses one.\n\n| ID | check | source |\n|:---|:---|:---|\n")
+	b.WriteString("\n## Start-up checks\n\nEach check is a condition for the cluster to start and work. `--ignore ID` turns a check off.\n" +
+		"\n| ID | check | source |\n|:---|:---|:---|\n")
 	for _, check := range importer.Checks() {
 		fmt.Fprintf(&b, "| `%s` | %s | %s |\n", check.ID, cell(check.Doc.En), cell(check.Source))
 	}

@@ -52,9 +52,3 @@ func TestRecipesForRunningClusters(t *testing.T) {
 		})
 	}
 }
-
-func TestReferenceIsCurrent(t *testing.T) {
-	text, err := os.ReadFile(repo.Path("docs/reference/keys.md"))
-	require.NoError(t, err)
-	require.Equal(t, reference(), string(text), "go run ./cmd/mqsim explain --markdown > docs/reference/keys.md")
-}

@@ -196,5 +196,5 @@ func (a *app) nearest(heading i18n.Msg, list []study.Found, lang string) {
 // joined removes what joins the parts of a word, so that "write outage" is write_outage.
 var joined = strings.NewReplacer(" ", "", "-", "", "_", "", ".", "")
 
-// reference returns docs/reference/keys.md.
+// reference returns what explain --markdown prints. The manual has its sections on several pages.
 func reference() string { return scenarios.Reference() + inputs.Reference() + audit.Reference() }

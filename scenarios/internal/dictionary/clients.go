@@ -33,7 +33,8 @@ var ClientKeys = List{
 	{"fail", "The percentage of messages whose processing fails (default 0%). They are requeued or sent to a retry topic."},
 	{"poison", "The messages whose processing fails on every delivery: a percentage, or message IDs such as [p0-100]. Unlike `fail`, it is not drawn again for a redelivery."},
 	{"ack", "When a message is acknowledged or its offset is committed: `after` processing (default), `before` processing, or `auto`."},
-	{"orderly", "Consumes in order: orderly consumption in RocketMQ, a single active consumer in RabbitMQ (default false)."},
+	{"orderly", "Consumes in order: orderly consumption in RocketMQ, a single active consumer in RabbitMQ (default false). " +
+		"In RocketMQ, it uses at most one thread for each queue."},
 }
 
 // Outcomes are the parts of the metrics lost (causes of loss) and send_status (RocketMQ's send statuses).

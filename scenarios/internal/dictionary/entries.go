@@ -2,7 +2,8 @@ package dictionary
 
 // EntryKeys are the keys of a scenario and of its systems, faults, operations and checks.
 var EntryKeys = List{
-	{"name", "The name of a scenario, stream, fault or operation. during:, after: and fault(NAME) refer to faults and operations by name."},
+	{"name", "The name of a scenario, stream, fault or operation. during:, after: and fault(NAME) refer to faults and operations by name. " +
+		"A scenario's name has only ASCII letters, digits, `-`, `_` and `.`."},
 	{"title", "A one-line title: a string, or {en: ..., zh: ...}."},
 	{"lesson", "A few sentences on what happens, why, and which setting changes the outcome."},
 	{"duration", "For a scenario: how long the load runs. For a fault: how long it lasts (default: until the load ends)."},
@@ -26,15 +27,19 @@ var EntryKeys = List{
 	{"only", "The systems that run (default: all): [kafka, rocketmq]. In a case: those that it applies to."},
 	{"withoutFaults", "The systems that are meant to run without any of the scenario's faults, for comparison. The run of any other such system is INVALID."},
 	{"cases", "Variants of the scenario, by name. Each gives the keys that differ, such as faults, load, settings and expect, and runs as SCENARIO.CASE."},
-	{"show", "In a case: the figure by which it compares the systems, one of downtime (default), loss, rate, latency and traffic."},
+	{"show", "In a case: the figure by which it compares the systems, one of downtime (default), loss, rate, latency and traffic. " +
+		"Latency is the median time of a send, and traffic is the bytes that servers send for each byte produced."},
 	{"label", "In a case: a few words that head its column (default: its name). A string, or {en: ..., zh: ...}."},
-	{"onRequest", "In a case: if true, it runs only when it is named with --case."},
-	{"models", "In a case: keys for every system of a model: {kafka: {producer: {acks: 1}}}. In a fault or operation: the models that it applies to."},
+	{"onRequest", "In a case: if true, it runs only when it is named with --case. " +
+		"--case '*' runs all cases. If only a stored baseline has such a case, `compare` does not count it as missing, except with --exact."},
+	{"models", "In a case: keys for every system of a model: {kafka: {producer: {acks: 1}}}. In a fault or operation: the models that it applies to. " +
+		"With both `models` and `systems`, it applies to the systems of either list."},
 	{"model", "The broker that a system simulates: kafka, rocketmq or rabbitmq (default: the name of the system)."},
 	{"version", "The broker version of a system. It determines the default settings and behaviour."},
 	{"quirks", "Enables version-specific behaviour or known bugs; a leading minus disables them: [-truncate-hw]."},
 	{"notSimulated", "Names settings of the real cluster that the scenario leaves out, although they can change the outcome. `import` writes the list, and reports repeat it below the results."},
-	{"home", "The server that initially hosts a queue or leads a partition. In RocketMQ, the topic then exists only on that broker's group."},
+	{"home", "The server that initially hosts a queue or leads a partition. In RocketMQ, the topic then exists only on that broker's group. " +
+		"By default, the leaders of a topic's partitions are spread over the servers in turn, and a RocketMQ topic exists on every broker group."},
 	{"controller", "For Kafka: the host that is the controller when the run starts."},
 	{"broker", "The server settings of a system, named as in the broker's documentation."},
 	{"topic", "Topic settings, with the names from the broker's manual. For `add-partitions`: the name of the topic."},
@@ -79,7 +84,8 @@ var EntryKeys = List{
 	{"settings", "For `start` and `restart`: the broker settings to change before the process starts."},
 	{"role", "For `promote-slave`: the new role, ASYNC_MASTER or SYNC_MASTER."},
 	{"took", "For `promote-slave`: the time from the decision to the restart (default 60s). For `restart-client`: how long each client is down (default 0s)."},
-	{"throttle", "For `reassign`: limits the replication traffic of the move on each broker, like kafka-reassign-partitions.sh --throttle."},
+	{"throttle", "For `reassign`: limits the replication traffic of the move on each broker, like kafka-reassign-partitions.sh --throttle. " +
+		"The throttle stays in place afterwards."},
 }
 
 // HardwareKeys are the keys that override single values of a hardware profile.
@@ -88,7 +94,8 @@ var HardwareKeys = List{
 	{"network.jitter", "The maximum random variation of the latency, in either direction."},
 	{"network.bandwidth", "The bandwidth of each host's network interface."},
 	{"network.clientBandwidth", "The bandwidth of each client's network interface (default: that of the servers)."},
-	{"network.tls", "Which connections use TLS, which costs CPU time at both ends: none (default), clients, servers (between servers) or all."},
+	{"network.tls", "Which connections use TLS, which costs CPU time at both ends: none (default), clients, servers (between servers) or all. " +
+		"The brokers' listener and ssl.* settings do not add this cost."},
 	{"network.betweenZones", "The link between any two zones: {latency: 1ms, jitter: 200us, bandwidth: 1Gbit}. By default, zones are as close as the hosts within one zone."},
 	{"network.betweenZones.latency", "The one-way latency between two zones."},
 	{"network.betweenZones.jitter", "The maximum random variation of the latency between two zones."},

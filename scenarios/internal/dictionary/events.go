@@ -31,7 +31,8 @@ var FaultKeys = List{
 	{"path", "The files that are affected: a pattern for the whole path or for the file name (*.log, t0-0/*)."},
 	{"disk", "In a fault: the number of the disk, from 0 (default: all disks). At the top level: overrides the disks of the hardware profile."},
 	{"factor", "How many times slower disk I/O or processing becomes (default 10)."},
-	{"fill", "The disk usage to reach (91%). If such faults overlap, the highest value applies."},
+	{"fill", "The disk usage to reach (91%). If such faults overlap, the highest value applies. " +
+		"With 100%, a run skips the stage in which brokers block or reject writes to a nearly full disk."},
 	{"free", "The disk space to leave free (40MB)."},
 	{"used", "The percentage of the host's memory that is in use (45%)."},
 	{"what", "The kind of corruption: flip (one bit of each byte), zero, truncate (the file ends there) or delete (the whole file)."},

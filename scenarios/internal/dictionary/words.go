@@ -43,7 +43,8 @@ var Operations = List{
 	{"preferred-election", "Moves the leadership of a Kafka partition to its preferred replica, the first in its assignment."},
 	{"unclean-election", "Elects a Kafka leader from outside the ISR."},
 	{"reassign", "Reassigns a Kafka partition to other brokers."},
-	{"add-partitions", "Increases the number of partitions of a Kafka topic, or the number of queues that a RocketMQ topic has on each broker group. Clients learn of it when they next refresh their metadata or route."},
+	{"add-partitions", "Increases the number of partitions of a Kafka topic, or the number of queues that a RocketMQ topic has on each broker group. " +
+		"Clients learn of it when they next refresh their metadata or route. Producers with `route: each` keep to the original partitions."},
 	{"cancel-sync", "Cancels the mirror synchronisation of a RabbitMQ queue."},
 	{"delete-queue", "Deletes a RabbitMQ queue."},
 	{"declare-queue", "Declares a RabbitMQ queue."},
@@ -59,7 +60,8 @@ var Operations = List{
 	{"wipe-and-rejoin", "Erases a server's disk and lets the server rejoin the cluster."},
 	{"pause-client", "Pauses a client."},
 	{"resume-client", "Resumes a paused client."},
-	{"restart-client", "Replaces clients with new instances, one at a time, as in a rolling deployment."},
+	{"restart-client", "Replaces clients with new instances, one at a time, as in a rolling deployment. " +
+		"A client that takes over 30 s to shut down is killed, as a pod is in Kubernetes."},
 }
 
 // Keys are the general terms of the scenario language.
@@ -73,7 +75,8 @@ var Keys = List{
 	{"permanent", "Keeps the fault in place after the load ends, when all other faults are reverted."},
 	{"optional", "Allows the selector to match no host without causing an error."},
 	{"when", "Starts a fault or operation on an event instead of at a time: {event, host, partition, nth, delay, after}."},
-	{"seed", "The seed of all random choices in a run (default 1). The same scenario and seed always give the same result."},
+	{"seed", "The seed of all random choices in a run (default 1). The same scenario and seed always give the same result. " +
+		"In a check: the only seed on which it has to hold."},
 	{"warmup", "The time at which the measurement of rates, outages and latencies starts (default 2s)."},
 	{"drain", "The phase after the load in which consumers catch up. It ends when everything is consumed, or when the `quiet` or `limit` timeout expires."},
 	{"like", "Copies another system and overrides only the given keys. A key with an empty value removes the copied setting."},
@@ -86,7 +89,8 @@ var Keys = List{
 		"The default is 1000; a Kafka producer at a fixed rate has none, and is limited by buffer.memory. " +
 		"With send: sync, the number of threads that share the producer (default 1)."},
 	{"missed", "What happens to messages that are due to be sent while the producer is blocked: `late` sends them afterwards (default), `drop` skips them."},
-	{"resend", "Which messages the application itself resends with the same ID: never (default), rejected or unknown."},
+	{"resend", "Which messages the application itself resends with the same ID: never (default), rejected or unknown. " +
+		"It waits 100 ms before it sends one again."},
 	{"because", "The reason for an expectation. Reports show it next to the check."},
 	{"teaches", "The IDs of the study questions that the scenario illustrates."},
 	{"maxOtherSeeds", "The most other seeds, from 0 to 9, with which a costly scenario is repeated by default. --other-seeds overrides it."},
