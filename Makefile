@@ -19,7 +19,8 @@ generate-quick:
 	go run ./cmd/dev/generate/enginesource
 	go test ./internal/study -run TestFilesAreGenerated -update
 	go generate ./...
-	go run ./cmd/mqsim explain --markdown > docs/reference/keys.md
+	go test ./cmd/internal/cli -run TestReferenceIsCurrent -update
+	go test ./cmd/internal/stored -run TestPageOfJSONKeys -update
 	go test ./cmd/dev/generate/translations -run TestCatalogue -update
 
 # Also rewrites every golden file and generated page, by running all tests. Read the diff.

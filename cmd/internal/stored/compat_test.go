@@ -23,7 +23,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/cmd/internal/cli"
-	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
@@ -348,29 +347,18 @@ func (s shapes) add(v any, place string) {
 	}
 }
 
-var (
-	quotedCode = regexp.MustCompile("`[^`\n]+`")
-	keyName    = regexp.MustCompile(`[a-z0-9_]+`)
-)
+var keyName = regexp.MustCompile(`[a-z0-9_]+`)
 
-// documented returns the places, sorted, whose keys all stand in docs/reference/formats.md. Only those are guaranteed.
+// documented returns the places, sorted, whose keys all stand in jsonkeys.yaml. Only those are guaranteed.
 func (s shapes) documented(t *testing.T) (places []string) {
 	t.Helper()
-	manual, err := os.ReadFile(repo.Path("docs/reference/formats.md"))
-	require.NoError(t, err)
-	known := map[string]bool{"en": true, "zh": true} // the keys of every text
-	for _, code := range quotedCode.FindAllString(string(manual), -1) {
-		for _, key := range keyName.FindAllString(code, -1) {
-			known[key] = true
-		}
-	}
-
+	_, guaranteed := describeJSONKeys(t)
 	for _, place := range slices.Sorted(maps.Keys(s)) {
 		path, _, _ := strings.Cut(place, "(")
-		if !slices.ContainsFunc(keyName.FindAllString(path, -1), func(key string) bool { return !known[key] }) {
+		if !slices.ContainsFunc(keyName.FindAllString(path, -1), func(key string) bool { return !slices.Contains(guaranteed, key) }) {
 			places = append(places, place)
 		}
 	}
-	require.NotEmpty(t, places, "docs/reference/formats.md has no key of this format")
+	require.NotEmpty(t, places, "jsonkeys.yaml has no key of this format")
 	return places
 }
