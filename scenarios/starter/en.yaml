@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=./scenario.schema.json
+# For completion and checks in your editor, see `mqsim schema --help`.
 #
 # An mqsim scenario. Check it with `mqsim validate NAME.yaml`, run it with `mqsim run NAME.yaml`;
 # `mqsim explain WORD` explains any key or value. Keys that start with x- are ignored.

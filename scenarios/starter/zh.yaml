@@ -1,4 +1,4 @@
-# yaml-language-server: $schema=./scenario.schema.json
+# 想在编辑器中获得补全和校验，请参阅 `mqsim schema --help`。
 #
 # 一个 mqsim 场景。用 `mqsim validate NAME.yaml` 检查，用 `mqsim run NAME.yaml` 运行；
 # `mqsim explain 名称` 可以查询任何键或取值的含义。以 x- 开头的键会被忽略。
