@@ -25,10 +25,8 @@ func (t *table) command() string {
 	}
 	if t.s.systems[0].runs[0].TraceHash == RealRun {
 		args[1] = "verify"
-	} else if len(seeds) == 1 {
-		args = append(args, "--seed", strconv.FormatUint(seeds[0], 10))
 	} else {
-		args = append(args, "--seeds", seedList(seeds))
+		args = append(args, seedArguments(seeds)...)
 	}
 	if len(systems) < len(t.systemNames()) || len(t.f.Systems) > 0 {
 		args = append(args, "--systems", shell.Word(strings.Join(systems, ",")))
@@ -157,4 +155,12 @@ func (t *table) application() string {
 		"From the application's point of view: %s message acknowledged, %s lost; %s delivered, %s of them twice and %s out of order.",
 		"From the application's point of view: %s messages acknowledged, %s of them lost; %s delivered, %s of them twice and %s out of order.",
 		sum("acked"), sum("lost"), sum("delivered"), sum("duplicates"), sum("reordered")))
+}
+
+// seedArguments returns the flag and the value that select some sorted seeds. --seeds would read a single one as a count.
+func seedArguments(seeds []uint64) []string {
+	if len(seeds) == 1 {
+		return []string{"--seed", strconv.FormatUint(seeds[0], 10)}
+	}
+	return []string{"--seeds", seedList(seeds)}
 }

@@ -107,7 +107,7 @@ func casesOf(s *section, y *system, r *result.Result) []junit.Case {
 	if seeds := r.InvalidSeeds(); len(seeds) > 0 {
 		c := base
 		c.Name = name("the runs with other seeds are valid")
-		c.Error = &junit.Problem{Message: "INVALID", Type: "invalid", Text: "--seeds " + seedList(seeds) + " shows why\n"}
+		c.Error = &junit.Problem{Message: "INVALID", Type: "invalid", Text: strings.Join(seedArguments(seeds), " ") + " shows why\n"}
 		out = append(out, c)
 	}
 	for i, x := range r.OnEverySeed() {
