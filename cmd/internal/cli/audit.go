@@ -27,7 +27,7 @@ type auditOptions struct {
 	acks   choice
 	copies []int
 	rate   int
-	seeds  int
+	seeds  seedsFlag
 	failOn string
 	jobs   int
 	quiet  bool
@@ -56,9 +56,9 @@ func (a *app) auditCommand() *cobra.Command {
 			"3 if mqsim itself failed on a deployment, after it has audited the others."),
 		Example: `  mqsim audit .
   mqsim audit server.properties --nodes 3
-  mqsim audit docker-compose.yml --acks 1
-  mqsim audit rabbitmq.conf definitions.json --nodes 3 --fail-on loss,outage=30s
-  mqsim audit values.yaml --out sarif=audit.sarif --out junit=junit.xml --fail-on none`,
+  mqsim audit docker-compose.yml --acks 1 --copies 2
+  mqsim audit rabbitmq.conf definitions.json --nodes 3 --fail-on loss
+  mqsim audit values.yaml --out sarif=audit.sarif --fail-on none`,
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(c *cobra.Command, args []string) error { return a.audit(c.Context(), args, &o) },
 	}
@@ -67,7 +67,7 @@ func (a *app) auditCommand() *cobra.Command {
 	fs := c.Flags()
 	fs.StringVar(&o.failOn, "fail-on", audit.DefaultGate, a.say("exit with code 1 on `WHAT`: findings, loss, outage=30s, uncertain; or none"))
 	fs.BoolVarP(&o.verbose, "verbose", "v", false, a.say("also show causes, every failure and all that was read"))
-	fs.StringVar(&o.anchor, "anchor", "", a.say("the `FILE` at which SARIF shows results about piped input (default: the first file)"))
+	fs.StringVar(&o.anchor, "anchor", "", a.say("in SARIF, attach the findings about piped input to `FILE` (default: the first file)"))
 	return c
 }
 
@@ -78,9 +78,12 @@ func (o *auditOptions) registerCluster(a *app, c *cobra.Command) {
 	fs := c.Flags()
 	fs.Var(&o.acks, "acks", a.say("acks of Kafka's producers: 0, 1 or all (default: from producer.properties, or the version's default)"))
 	fs.StringArrayVar(&o.sets, "set", nil, a.say("audit with the client setting `PATH=VALUE` (repeatable): rocketmq.producer.sendLatencyFaultEnable=true"))
-	fs.IntSliceVar(&o.copies, "copies", nil, a.say("replication factors `N,N` of Kafka's topics, if no file lists topics (default 3)"))
-	fs.IntVar(&o.rate, "rate", 0, a.say("messages per second for each topic or queue (default 5; RocketMQ 10)"))
-	fs.IntVar(&o.seeds, "seeds", 0, a.say("simulate every failure with `N` seeds (default: repeat only those that need it)"))
+	fs.IntSliceVar(&o.copies, "copies", nil, a.say("the replication factor of Kafka's topics, if no file lists topics; `N,N` audits "+
+		"several (default 3)"))
+	fs.IntVar(&o.rate, "rate", 0, a.say("send `N` messages per second to each topic or queue (default 5; RocketMQ 10)"))
+	o.seeds.most = maxAuditSeeds
+	fs.Var(&o.seeds, "seeds", a.say("simulate every failure with these `SEEDS`, from 1 up: 20 or 1..20 (default: repeat "+
+		"only the failures whose outcome can depend on the seed)"))
 	fs.IntVarP(&o.jobs, "jobs", "j", 0, a.say("run `N` simulations in parallel (0: one per core)"))
 	fs.BoolVarP(&o.quiet, "quiet", "q", false, a.say("do not show progress"))
 	fs.StringArrayVar(&o.ignore, "ignore", nil, a.say("suppress the check `ID`, as the report names it; can be repeated"))
@@ -98,8 +101,9 @@ func (o *auditOptions) validate() (*audit.Gate, error) {
 	if o.rate < 0 || o.rate > 1000 {
 		return nil, usage("--rate %d: must be from 1 to 1000", o.rate)
 	}
-	if o.seeds < 0 || o.seeds == 1 || o.seeds > 100 {
-		return nil, usage("--seeds %d: must be from 2 to 100", o.seeds)
+	if n := len(o.seeds.seeds); n > 0 && o.seeds.text != fmt.Sprint("1..", n) {
+		return nil, usage("--seeds %s: an audit takes two or more consecutive seeds from 1, so that audits can be compared; write --seeds 1..%d",
+			o.seeds.text, max(n, 2))
 	}
 	for _, id := range o.ignore {
 		if !importer.Ignorable(id) && !slices.Contains(audit.IgnorableIDs(), id) {
@@ -161,7 +165,7 @@ func (a *app) audit(ctx context.Context, args []string, o *auditOptions) error {
 }
 
 func (o *auditOptions) forAudit() audit.Options {
-	return audit.Options{Acks: o.acks.value, Copies: o.copies, Rate: o.rate, Seeds: o.seeds, Jobs: o.jobs, Ignore: o.ignore}
+	return audit.Options{Acks: o.acks.value, Copies: o.copies, Rate: o.rate, Seeds: len(o.seeds.seeds), Jobs: o.jobs, Ignore: o.ignore}
 }
 
 // deployments reads the arguments of audit: a directory, or scenarios and the files by which a cluster runs. It prints no warnings

@@ -26,8 +26,12 @@ func (a *app) benchCommand() *cobra.Command {
 		Long: a.long("Benchmarks the storage techniques that brokers are built on, using real files, and briefly explains each result. "+
 			"Experiments: %s.\n\nThe files are created in a temporary directory under --dir, which is removed at the end, also after Ctrl-C. "+
 			"The benchmark does not start if it would leave less than --reserve free. "+
-			"Unlike the results of run, these figures depend on the machine and its current load.", strings.Join(bench.IDs(), ", ")),
-		Example: "  mqsim bench -q\n  mqsim bench sync send --dir /data\n  for i in 1 2 3 4 5 6; do mqsim bench -q -f bench; done > new.txt && benchstat old.txt new.txt",
+			"Unlike the results of run, these figures depend on the machine and its current load.", strings.Join(bench.IDs(), ", ")) + "\n\n" +
+			a.long("To find the throughput of a cluster, use 'mqsim capacity'."),
+		Example: `  mqsim bench -q
+  mqsim bench sync send --dir /data
+  for i in 1 2 3 4 5 6; do mqsim bench -q -f bench; done > new.txt
+  benchstat old.txt new.txt`,
 		RunE: func(c *cobra.Command, args []string) error {
 			o.Only, o.Size, o.Reserve = args, int64(size), int64(reserve)
 			to, err := a.output(force, "-o", file, format.value, kindOf(format.value, bench.Schema))
@@ -46,7 +50,7 @@ func (a *app) benchCommand() *cobra.Command {
 	f.StringVar(&o.Dir, "dir", "", a.say("create the files in `DIR`, to measure its disk (default: the system's temporary directory)"))
 	f.Var(&size, "size", a.say("maximum bytes written or read per measurement (default: 256MiB, or 16MiB with -q)"))
 	f.Var(&reserve, "reserve", a.say("disk space to leave free (default: 5%% of the disk, at least 1GiB)"))
-	f.DurationVar(&o.Time, "time", 0, a.say("maximum time per measurement (default: 1s, or 100ms with -q)"))
+	f.DurationVar(&o.Time, "time", 0, a.say("maximum `DURATION` of each measurement (default: 1s, or 100ms with -q)"))
 	a.forceFlag(c, &force)
 	mustComplete(c, "format", format.words)
 	return c

@@ -28,12 +28,13 @@ func (a *app) capacityCommand() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "capacity NAME | FILE",
 		Short: a.say("find a cluster's sustainable throughput, also with a broker or a zone down"),
-		Long: a.long("capacity finds the sustainable throughput, the highest rate at which consumers and followers keep up " +
-			"and the p99 latency stays within the scenario's slo: " +
-			"healthy, with one broker down and with one zone down. It names the limit, the headroom over the scenario's own rate, and how long a " +
-			"broker needs to catch up after ten minutes away. The scenario's faults, operations and expectations are not used.\n\n" +
-			"Exit codes: 0 when it was measured; 1 if a cluster does not sustain the scenario's rate, or does not carry --target in every state; " +
-			"2 if the input has an error."),
+		Long: a.long("capacity finds the sustainable throughput, the highest rate at which consumers and followers keep up "+
+			"and the p99 latency stays within the scenario's slo: "+
+			"healthy, with one broker down and with one zone down. It names the limit, the headroom over the scenario's own rate, and how long a "+
+			"broker needs to catch up after ten minutes away. The scenario's faults, operations and expectations are not used.\n\n"+
+			"Exit codes: 0 when it was measured; 1 if a cluster does not sustain the scenario's rate, or does not carry --target in every state; "+
+			"2 if the input has an error.") + "\n\n" +
+			a.long("The cluster is simulated, with the scenario's hardware. To benchmark this machine's real disk, use 'mqsim bench'."),
 		Example: `  mqsim capacity my.yaml
   mqsim capacity my.yaml --target 200MB/s
   mqsim capacity my.yaml --vary kafka.brokers=3,6,9 --out html=capacity.html
@@ -49,7 +50,7 @@ func (a *app) capacityCommand() *cobra.Command {
 	fs.StringVar(&o.workload, "workload", "", a.say("take the load from an OpenMessaging Benchmark workload `FILE`"))
 	fs.Float64Var(&o.compressionRatio, "compression-ratio", 0, a.say("count the messages of producers that compress as `N` times smaller"))
 	fs.StringSliceVar(&o.systems, "systems", nil, a.say("run only the systems `A,B`"))
-	fs.StringArrayVar(&o.sets, "set", nil, a.say("override `PATH=VALUE` (repeatable): workload.producerRate=100, kafka.producer.acks=1, *.brokers=5"))
+	fs.StringArrayVar(&o.sets, "set", nil, a.say(scenarioSetHelp))
 	fs.StringArrayVar(&o.vary, "vary", nil, a.say("run once for each value of `PATH=A,B,C`, with a row for each and curves in HTML"))
 	fs.IntVarP(&o.jobs, "jobs", "j", 0, a.say("measure `N` systems in parallel (0: one per core, up to four)"))
 	fs.BoolVarP(&o.quiet, "quiet", "q", false, a.say("show neither progress nor warnings"))

@@ -32,7 +32,7 @@ const caseWithoutScenario i18n.Msg = "--case requires a scenario, but none is gi
 
 // caseFlag adds --case to a command.
 func (a *app) caseFlag(c *cobra.Command) {
-	c.Flags().StringVar(&a.caseName, "case", "", a.say("select the case `NAME` of a scenario that has cases"))
+	c.Flags().StringVar(&a.caseName, "case", "", a.say("select the case `NAME`, one of the variants that a scenario lists under cases"))
 	must(c, "case", func(_ *cobra.Command, args []string, _ string) (names []cobra.Completion, _ cobra.ShellCompDirective) {
 		for _, s := range a.chosen(args) {
 			names = append(names, s.CaseNames()...)

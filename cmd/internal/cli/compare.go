@@ -25,25 +25,27 @@ func (a *app) compareCommand() *cobra.Command {
 	var o compareOptions
 	c := &cobra.Command{
 		Use:   "compare --against REV PATH... | BASE.json NEW.json [BASE-AUDIT.json NEW-AUDIT.json]",
-		Short: a.say("check in CI whether a new result is worse than a baseline"),
+		Short: a.say("check in CI whether a change makes your cluster worse"),
 		Long: a.long("With --against, compare audits the configuration files and directories at a git revision and in the work tree, "+
 			"runs the scenarios among them, and prints one verdict with a table of loss, downtime and sustainable throughput. "+
 			"It simulates both sides only if they differ. As in git, REV... is the merge base of REV and HEAD. "+
 			"The throughput may fall by 25%%, or by --budget sustainable_throughput=PERCENT. A failed expectation or an invalid run in the work tree also fails. "+
-			"It takes the flags of audit, and implies --changed and --accept mqsim-accepted.txt.") + "\n\n" +
-			a.long("compare checks a new result against a baseline, for each scenario and system over all its seeds. A figure "+
-				"regresses if it is worse by more than the noise between seeds, its budget (--max-regress) and a small floor. A loss "+
+			"--against implies --changed and --accept mqsim-accepted.txt. Unlike audit, compare fails on what got worse, so it has no --fail-on.") + "\n\n" +
+			a.long("Without --against, compare checks a saved result against a baseline (run -f baseline), for each scenario and system "+
+				"over all its seeds. A figure regresses if it gets worse by more than --max-regress, by more than the noise between seeds, "+
+				"and by more than a small fixed amount. A loss "+
 				"that no seed of the baseline had, a missing system and a worse verdict also fail.\n\nIf the settings, load or "+
 				"faults of a scenario differ from the baseline, compare lists the differences and shows their effect. It names "+
 				"what it could not judge, such as a changed setting that is not simulated or that the scenario does not "+
 				"exercise.\n\nExit codes: 0 if no regression was found; 1 for a regression, a newly allowed loss or the verdict INCOMPLETE; "+
 				"2 if a file cannot be read or a scenario changed. With --changed, a changed scenario is compared like any other.") + "\n\n" +
 			a.long("Two audits (audit -f json) are compared failure by failure, alone or after two results. A new loss or outage fails, "+
-				"and so does a cluster that no longer works or has gone. Problems that both have do not, unless they have grown."),
+				"and so does a cluster that no longer works or has gone. Problems that both have do not, unless they have grown.") + "\n\n" +
+			a.long("To compare Kafka, RocketMQ and RabbitMQ with each other, use 'mqsim run comparison'."),
 		Example: `  mqsim compare --against origin/main... docker-compose.yml
   mqsim compare --against HEAD deploy scenarios --out run-junit=junit.xml
   mqsim compare --against HEAD prod --set workload.producerRate=40000
-  mqsim run primary-crash -f baseline -o new.json
+  mqsim run my.yaml -f baseline -o new.json
   mqsim compare baseline.json new.json --changed --budget p99=10%`,
 		Args: func(c *cobra.Command, args []string) error {
 			if c.Flags().Changed("against") {
@@ -55,15 +57,18 @@ func (a *app) compareCommand() *cobra.Command {
 	}
 	fs := c.Flags()
 	o.registerCluster(a, c)
+	fs.Lookup("set").Usage = a.say("assume a client setting or a load, as `PATH=VALUE` (repeatable): " +
+		"kafka.producer.acks=1, workload.producerRate=40000")
 	a.limitFlag(c, &o.noLimit)
 	fs.VisitAll(func(f *pflag.Flag) { o.needAgainst = append(o.needAgainst, f) })
 
 	o.registerOutputs(a, c, slices.Concat(gate.Formats, []string{"junit"}, compare.WorkTreeFormats))
 	fs.StringVar(&o.against, "against", "", a.say("compare the paths with their state at the git revision `REV`"))
 	fs.StringVar(&o.percent, "max-regress", "5%", a.say("how much worse times, rates and bytes may get, in `PERCENT`"))
-	fs.StringArrayVar(&o.budgets, "budget", nil, a.say("how much worse one metric may get, without a floor: `METRIC=PERCENT` or METRIC=AMOUNT (repeatable)"))
+	fs.StringArrayVar(&o.budgets, "budget", nil, a.say("how much worse one metric may get, in place of its default tolerance: "+
+		"`METRIC=PERCENT` or METRIC=AMOUNT (repeatable)"))
 	fs.BoolVarP(&o.verbose, "verbose", "v", false, a.say("show every figure that moved, also within its budget or the noise"))
-	fs.BoolVar(&o.changed, "changed", false, a.say("treat scenario changes as intended: exit with 0 or 1, not 2"))
+	fs.BoolVar(&o.changed, "changed", false, a.say("also compare scenarios that were edited since the baseline, instead of exiting with 2"))
 	fs.BoolVar(&o.rules.FailOnLoss, "fail-on-loss", true, a.say("exit with 1 if a changed setting newly allows a loss, even if no run loses a message"))
 	fs.BoolVar(&o.failOnIncomplete, "fail-on-incomplete", true, a.say("exit with 1 if the verdict is INCOMPLETE, as for a changed file that was not read"))
 	fs.StringVar(&o.rules.AcceptFile, "accept", "", a.say("accept the losses and removed systems that `FILE` lists, if it exists"))

@@ -47,7 +47,7 @@ func (a *app) explainCommand() *cobra.Command {
 			return a.explain(strings.Join(args, " "), broker)
 		},
 	}
-	c.Flags().BoolVar(&markdown, "markdown", false, a.say("print the full glossary as Markdown"))
+	c.Flags().BoolVar(&markdown, "markdown", false, a.say("print all scenario keys, faults, metrics, settings and audit checks as Markdown"))
 	c.Flags().StringVar(&broker, "broker", "", a.say("only the questions about `BROKER`: kafka, rocketmq or rabbitmq"))
 	return c
 }

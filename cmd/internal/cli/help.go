@@ -2,18 +2,17 @@ package cli
 
 import (
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/layout"
 )
 
 const rootExamples = `  mqsim run comparison
-  mqsim run failover
+  mqsim run production-crash
   mqsim play
   mqsim learn
   mqsim explain "can acks=all lose data?"
@@ -32,8 +31,8 @@ var tasks = []struct {
 	{"Check in CI:", "compare report"},
 }
 
-// flagDefault matches the suffix that pflag, which has no translations, appends to the description of a flag.
-var flagDefault = regexp.MustCompile(`(?m) \(default (.*)\)$`)
+// helpWidth is the most columns that a line of help takes.
+const helpWidth = 80
 
 // translateHelp replaces the English text that cobra adds to the help of root and its subcommands.
 func (a *app) translateHelp(root *cobra.Command) {
@@ -63,18 +62,16 @@ func (a *app) usageOf(c *cobra.Command) string {
 			sections = append(sections, a.say(heading)+"\n"+strings.TrimRight(body, "\n"))
 		}
 	}
-	flags := func(set *pflag.FlagSet) string {
-		return flagDefault.ReplaceAllString(set.FlagUsages(), a.say(" (default %s)", "${1}"))
-	}
-	use, commands := "  "+c.UseLine(), a.commandSections(c)
+	use, commands := a.helpRow("", 0, c.UseLine()), a.commandSections(c)
 	if len(commands) > 0 {
 		use += "\n  " + c.CommandPath() + " [command]"
 	}
 	section("Usage:", use)
 	section("Examples:", c.Example)
 	sections = append(sections, commands...)
-	section("Flags:", flags(c.LocalFlags()))
-	section("Global Flags:", flags(c.InheritedFlags()))
+	for _, group := range groupFlags(c) {
+		section(group.heading, a.flagRows(group.flags))
+	}
 	if len(commands) > 0 {
 		sections = append(sections, a.say("Use \"%s [command] --help\" for more information about a command.", c.CommandPath()))
 	}
@@ -83,9 +80,7 @@ func (a *app) usageOf(c *cobra.Command) string {
 
 // commandSections lists the subcommands of c by task, and then those that belong to no task.
 func (a *app) commandSections(c *cobra.Command) (sections []string) {
-	line := func(sub *cobra.Command) string {
-		return fmt.Sprintf("\n  %-*s %s", sub.NamePadding(), sub.Name(), sub.Short)
-	}
+	line := func(sub *cobra.Command) string { return "\n" + a.helpRow(sub.Name(), sub.NamePadding()+2, sub.Short) }
 	rest := slices.DeleteFunc(slices.Clone(c.Commands()), func(sub *cobra.Command) bool { return sub.Hidden })
 	last := a.say("Available Commands:")
 	for _, task := range tasks {
@@ -108,4 +103,14 @@ func (a *app) commandSections(c *cobra.Command) (sections []string) {
 		last += line(sub)
 	}
 	return append(sections, last)
+}
+
+// helpRow returns a name in a column of some width, and its description wrapped beside it. A longer name gets a line of its own.
+func (a *app) helpRow(name string, width int, description string) string {
+	newLine := "\n  " + strings.Repeat(" ", width)
+	start := "  " + layout.Pad(name, width, false)
+	if name != "" && len(name)+2 > width {
+		start = "  " + name + newLine
+	}
+	return start + strings.Join(layout.Wrap(description, a.columns(helpWidth)-width-2), newLine)
 }

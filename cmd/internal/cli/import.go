@@ -29,11 +29,11 @@ type importOptions struct {
 
 func (o *importOptions) register(a *app, c *cobra.Command) {
 	fs := c.Flags()
-	fs.IntVar(&o.nodes, "nodes", 0, a.say("number of hosts that use the configuration in the files"))
+	fs.IntVar(&o.nodes, "nodes", 0, a.say("the cluster has `N` servers with the configuration in the files"))
 	fs.StringVar(&o.version, "version", "", a.say("`VERSION` of the brokers, if the files do not specify it or you want to override it"))
 	fs.StringVar(&o.chart, "chart", "", a.say("the Helm chart `NAME[@VERSION]` of the values files, if their keys do not identify it"))
 	fs.StringSliceVar(&o.profiles, "profile", nil, a.say("activate the Compose or Spring Boot profile `NAME`"))
-	fs.StringArrayVar(&o.roots, "root", nil, a.say("let the files refer to others below `DIR`, besides those in their repository"))
+	fs.StringArrayVar(&o.roots, "root", nil, a.say("allow the configuration to refer to files below `DIR`, outside its own repository"))
 	mustCompleteLazily(c, "chart", importer.Charts)
 }
 
@@ -53,7 +53,8 @@ func (a *app) importCommand() *cobra.Command {
 		Example: `  mqsim import server.properties --nodes 3 -o my.yaml && mqsim run my.yaml
   mqsim import docker-compose.yml
   mqsim import deploy/ -o my.yaml
-  kafka-topics.sh --bootstrap-server kafka:9092 --describe | mqsim import server.properties -`,
+  kafka-topics.sh --bootstrap-server kafka:9092 --describe |
+    mqsim import server.properties -`,
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(_ *cobra.Command, args []string) error { return a.importFiles(args, output, force, &o) },
 	}

@@ -24,7 +24,7 @@ func (a *app) inspectCommand() *cobra.Command {
 	}
 	c.Flags().BoolVar(&in.Deep, "deep", false, a.say("print every record or message, not only batches and entries"))
 	c.Flags().BoolVar(&in.Body, "body", false, a.say("print message bodies (implies --deep)"))
-	c.Flags().IntVar(&in.Max, "max", 0, a.say("maximum number of entries per file (0: all)"))
+	c.Flags().IntVar(&in.Max, "max", 0, a.say("print at most `N` entries per file (0: all)"))
 	return c
 }
 

@@ -49,7 +49,7 @@ func (a *app) long(format i18n.Msg, args ...any) string {
 		if strings.HasPrefix(line, " ") {
 			lines = append(lines, line)
 		} else {
-			lines = append(lines, layout.Wrap(line, a.columns(90))...)
+			lines = append(lines, layout.Wrap(line, a.columns(helpWidth))...)
 		}
 	}
 	return strings.Join(lines, "\n")

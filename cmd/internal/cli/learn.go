@@ -72,9 +72,10 @@ func (a *app) learnCommand() *cobra.Command {
 			return nil
 		},
 	}
-	c.Flags().IntVar(&quiz, "quiz", 0, a.say("ask `N` random cards: predictions, and true-or-false claims from study notes"))
+	c.Flags().IntVar(&quiz, "quiz", 0, a.say("ask `N` random questions: outcomes to predict, and true-or-false claims from study notes"))
 	c.Flags().StringVar(&broker, "broker", "", a.say("only the questions about `BROKER`: kafka, rocketmq or rabbitmq"))
-	c.Flags().StringVar(&export, "export", "", a.say("print all cards in `FORMAT`: markdown (a handbook) or anki (a file to import)"))
+	c.Flags().StringVar(&export, "export", "", a.say("print all questions and answers in `FORMAT`: markdown (a handbook) or anki "+
+		"(flashcards to import)"))
 	c.Flags().Lookup("export").NoOptDefVal = "markdown"
 	c.MarkFlagsMutuallyExclusive("quiz", "export")
 	return c

@@ -77,7 +77,8 @@ func scenarioFiles(args []string) []string {
 
 // forceFlag is the same wherever a command writes files.
 func (a *app) forceFlag(c *cobra.Command, force *bool) {
-	c.Flags().BoolVar(force, "force", false, a.say("overwrite files even if they are not unchanged reports of this format"))
+	c.Flags().BoolVar(force, "force", false, a.say("overwrite any existing file; otherwise mqsim replaces only its own unedited output "+
+		"of the same format"))
 }
 
 // sink is one output of a command: its format and where it goes.

@@ -92,7 +92,7 @@ func (a *app) reportCommand() *cobra.Command {
 		Use:     "report RESULT.json",
 		Short:   a.say("render a saved result in any format"),
 		Long:    a.long("Renders a result that was saved by 'mqsim run -f json'. The output is identical to what run prints in that format. Use - to read the result from standard input."),
-		Example: "  mqsim run primary-crash -f json -o result.json\n  mqsim report result.json -f markdown",
+		Example: "  mqsim run my.yaml -f json -o result.json\n  mqsim report result.json -f markdown",
 		Args:    cobra.ExactArgs(1),
 
 		ValidArgsFunction: filesOf("json"),

@@ -44,9 +44,14 @@ func (a *app) wordsIn(file bool) string {
 func newRoot(a *app) *cobra.Command {
 	a.lang.words = []string{"en", "zh"}
 	root := &cobra.Command{
-		Use:     "mqsim",
-		Short:   a.say("simulate failures of Kafka, RocketMQ and RabbitMQ, deterministically"),
-		Long:    a.long("mqsim reimplements the storage and replication engines of Kafka, RocketMQ and RabbitMQ and runs them in a deterministic simulation. It injects the faults of a YAML scenario and reports their effect on availability, acknowledged messages and throughput.\n\nExit codes:\n  0    all expectations hold\n  1    an expectation failed or a guarantee was violated\n  2    the command line or a scenario has an error\n  3    a run is INVALID, output could not be written, or an internal error occurred\n  4    nothing was selected\n  130  interrupted"),
+		Use:   "mqsim",
+		Short: a.say("simulate failures of Kafka, RocketMQ and RabbitMQ, deterministically"),
+		Long: a.long("mqsim reimplements the storage and replication engines of Kafka, RocketMQ and RabbitMQ and runs them in " +
+			"a deterministic simulation. It injects the faults of a YAML scenario and reports their effect on availability, " +
+			"acknowledged messages and throughput.\n\nExit codes:\n" +
+			"  0    success\n  1    an unexpected problem, a failed expectation or a violated guarantee\n" +
+			"  2    the command line or an input file has an error\n  3    a run is INVALID, output could not be written, or mqsim itself failed\n" +
+			"  4    nothing was selected\n  130  interrupted"),
 		Example: rootExamples,
 		Version: result.Version,
 		Args:    cobra.NoArgs,

@@ -45,15 +45,18 @@ func (a *app) runCommand() *cobra.Command {
 	var o runOptions
 	c := &cobra.Command{
 		Use:   "run [NAME or FILE ...]",
-		Short: a.say("run scenarios on every system they list and compare the results"),
-		Long: a.long("run executes each scenario on every system that the scenario lists and reports what happened. " +
-			"An argument that contains a slash or ends in .yaml is treated as a file; any other is the name of a built-in " +
-			"scenario."),
-		Example: `  mqsim run failover
-  mqsim run failover --timeline
+		Short: a.say("simulate a scenario's faults, and report loss, downtime and causes"),
+		Long: a.long("run simulates each scenario on every system (broker setup) that the scenario lists, and reports what happened. "+
+			"An argument that contains a slash or ends in .yaml is treated as a file; any other is the name of a built-in "+
+			"scenario.") + "\n\n" +
+			a.long("'mqsim list' shows the built-in scenarios. One of them, comparison, compares the three brokers; to compare your own cluster "+
+				"before and after a change, use 'mqsim compare'. For the probability of a rare loss over hundreds of seeds, use 'mqsim sweep'."),
+		Example: `  mqsim run production-crash
+  mqsim run production-crash --systems kafka --timeline
   mqsim run comparison --case crash
-  mqsim run primary-crash --seeds 1..20
-  mqsim run my.yaml --set kafka.topic.min.insync.replicas=1 --systems kafka
+  mqsim run my.yaml --seeds 1..20
+  mqsim run my.yaml --set kafka.topic.min.insync.replicas=1
+  mqsim run my.yaml --what-if kafka.producer.acks=1
   mqsim run my.yaml --vary kafka.brokers=3,6,9
   mqsim run -k isolated -f json -o result.json`,
 		Args:              cobra.ArbitraryArgs,
@@ -62,24 +65,27 @@ func (a *app) runCommand() *cobra.Command {
 	}
 	o.register(a, c)
 	fs := c.Flags()
-	fs.Uint64Var(&o.seed, "seed", 0, a.say("use seed `N` instead of the scenario's own"))
-	fs.Var(&o.seeds, "seeds", a.say("run several seeds, such as 1..20, and show the median and range"))
-	fs.UintVar(&o.otherSeeds, "other-seeds", 0, a.say("check the result with `N` further seeds (default: up to 9, fewer for a heavy scenario)"))
+	a.seedFlag(fs, &o.seed)
+	fs.Var(&o.seeds, "seeds", a.say(seedForms,
+		i18n.T("check the expectations on each of these `SEEDS`, and show the median and range")))
+	fs.UintVar(&o.otherSeeds, "other-seeds", 0, a.say("repeat the run with `N` further seeds, to show the range of its figures (default: up "+
+		"to 9, fewer for a heavy scenario)"))
 	fs.StringVarP(&o.pattern, "match", "k", "", a.say("only scenarios whose name contains `PATTERN` (or matches it, with * or ?)"))
 	fs.StringSliceVar(&o.systems, "systems", nil, a.say("run only the systems `A,B`"))
-	fs.StringArrayVar(&o.sets, "set", nil, a.say("override `PATH=VALUE` (repeatable): workload.producerRate=100, kafka.producer.acks=1, *.brokers=5"))
-	fs.StringArrayVar(&o.whatIf, "what-if", nil, a.say("run with and without `PATH=VALUE` and show what differs (repeatable)"))
+	fs.StringArrayVar(&o.sets, "set", nil, a.say(scenarioSetHelp))
+	fs.StringArrayVar(&o.whatIf, "what-if", nil, a.say("run twice, without and with `PATH=VALUE`, and show what the change does (repeatable)"))
 	fs.StringArrayVar(&o.vary, "vary", nil, a.say("run once for each value of `PATH=A,B,C`, with a row for each and curves in HTML"))
 	fs.IntVarP(&o.jobs, "jobs", "j", 0, a.say("execute `N` runs in parallel (0: one per core), as far as they fit into memory"))
 	fs.StringVar(&o.dataDir, "data-dir", "", a.say("keep the simulated disks as files in `DIR`, which must be empty or made by mqsim"))
-	fs.StringVar(&o.trace, "trace", "", a.say("write the event trace to `FILE`"))
+	fs.StringVar(&o.trace, "trace", "", a.say("write the simulator's events to `FILE`; to follow one message, use 'mqsim trace' instead"))
 	fs.StringVar(&o.history, "history", "", a.say("write one JSON line per client operation to `FILE`, or Jepsen's format if it ends in .edn"))
 	a.limitFlag(c, &o.noLimit)
-	fs.BoolVar(&o.check, "check", false, a.say("check determinism: run everything twice and compare the trace hashes"))
+	fs.BoolVar(&o.check, "check", false, a.say("check that mqsim itself is deterministic: run everything twice and compare the events"))
 	fs.BoolVar(&o.picture, "picture", false, a.say("include playback data in JSON: the state of replicas and connections over time"))
 	fs.BoolVarP(&o.quiet, "quiet", "q", false, a.say("show neither progress nor warnings"))
 	o.advice = choice{value: "quick", words: []string{"off", "quick", "full"}}
-	fs.Var(&o.advice, "advice", a.say("rerun the faults with changes that could help: off, quick (up to three per system, if there are at most 12 runs) or full"))
+	fs.Var(&o.advice, "advice", a.say("how many fixes to test by rerunning the faults: off, quick (up to three per system, "+
+		"if there are at most 12 runs) or full"))
 	mustComplete(c, "advice", o.advice.words)
 	must(c, "systems", a.systemsFlag)
 	must(c, "set", a.setFlag)
@@ -92,6 +98,8 @@ func (a *app) runCommand() *cobra.Command {
 	}
 	return c
 }
+
+const scenarioSetHelp i18n.Msg = "change a value of the scenario, as `PATH=VALUE` (repeatable): workload.producerRate=100, kafka.producer.acks=1, *.brokers=5"
 
 func (a *app) run(c *cobra.Command, args []string, o *runOptions) error {
 	files, err := a.files(o.force, scenarioFiles(args)...)
@@ -110,6 +118,7 @@ func (a *app) run(c *cobra.Command, args []string, o *runOptions) error {
 		return err
 	}
 	a.printOnRequest(args, chosen, o.quiet)
+	a.noteSeedCount(o)
 	opt := runner.Options{Scenarios: chosen, Systems: o.systems, Seeds: o.seeds.seeds, Set: o.sets, Jobs: o.jobs, DataDir: o.dataDir, Check: o.check, Picture: o.picture}
 	opt.Follow = runner.Examples
 	if c.Flags().Changed("seed") {

@@ -76,9 +76,9 @@ func (a *app) serveCommand() *cobra.Command {
 			"the requests and timeouts of its clients. The exit code is 1 if any of them fails."),
 		Example: `  mqsim serve --kafka 3
   mqsim serve --kafka 3 --topic orders=3 --chaos --runs 40 -j 8 -- pytest tests/
-  mqsim serve --kafka 3 --chaos --runs 40 -j 8 --worker 'billing: python billing.py' -- pytest tests/
+  mqsim serve --kafka 3 --chaos --worker 'billing: python billing.py' -- pytest
   mqsim serve --kafka 3 --rabbitmq 3 --rocketmq 2
-  mqsim serve primary-crash --systems kafka
+  mqsim serve production-crash --systems kafka
   mqsim serve --kafka 3 --port 0 --ready-file ready.json --record session.mqsim`,
 		Args: func(c *cobra.Command, args []string) error {
 			if dash := c.ArgsLenAtDash(); dash >= 0 {
@@ -120,13 +120,14 @@ func (a *app) serveCommand() *cobra.Command {
 	fs.StringSliceVar(&o.systems, "systems", nil, a.say("serve the scenario's systems `A,B`, at most one per broker type"))
 	fs.StringArrayVar(&o.sets, "set", nil, a.say(clusterSetHelp))
 	fs.Uint64Var(&o.seed, "seed", 1, a.say("seed `N` of the simulation; with it, --chaos draws a random schedule"))
-	fs.DurationVar(&o.chaos, "chaos", 0, a.say("kill servers that the application uses during its running time of `DURATION`; with --seed, random faults"))
+	fs.DurationVar(&o.chaos, "chaos", 0, a.say("inject faults into the servers that the application uses; `DURATION` is how long the "+
+		"application runs"))
 	fs.Lookup("chaos").NoOptDefVal = "30s"
 	fs.IntVar(&o.runs, "runs", 0, a.say("with --chaos, run the command under `N` fault schedules, each with a new cluster"))
 	fs.IntVarP(&o.jobs, "jobs", "j", 1, a.say("with --runs, execute `N` runs in parallel"))
 	fs.DurationVar(&o.timeout, "timeout", 10*time.Minute,
 		a.say("with --runs, fail a command that still runs `DURATION` after its last fault, not counting its start-up"))
-	fs.StringVar(&o.faults, "faults", "", a.say("inject this `LIST` of faults, separated by semicolons"))
+	fs.StringVar(&o.faults, "faults", "", a.say("inject your own `LIST` of faults: 'kill broker-1 at=5s duration=20s; lose-ack at=9s'"))
 	o.registerApplicationFlags(a, fs)
 	o.allowed.register(a, c)
 	fs.IntVar(&o.port, "port", serve.DefaultPort, a.say("`PORT` of the first server; the others use consecutive ports; 0 picks free ports"))

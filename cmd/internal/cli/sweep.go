@@ -7,6 +7,7 @@ import (
 	"os"
 	"runtime"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -47,42 +48,44 @@ func (a *app) sweepCommand() *cobra.Command {
 			"majority of the servers running. With --wide it also draws versions, settings, client behaviour and " +
 			"operations. An outcome that no setting or known defect explains is a finding, and --shrink writes a " +
 			"minimal scenario for each kind of finding.\n\n" +
-			"The exit code is 1 for a finding or a failed expectation, and 3 for an invalid run. Ctrl-C prints the results so far." +
-			""),
-		Example: `  mqsim sweep primary-crash --seeds 1..500
-  mqsim sweep primary-crash --seeds 1..2000 --shard 2/8 --results part-2.jsonl
+			"The exit code is 1 for a finding or a failed expectation, and 3 for an invalid run. Ctrl-C prints the results so far."),
+		Example: `  mqsim sweep my.yaml --seeds 1..500
+  mqsim sweep my.yaml --seeds 1..2000 --shard 2/8 --results part-2.jsonl
   mqsim merge part-*.jsonl
   mqsim sweep --random --model kafka --wide --seeds 1..2000 --shrink found
-  mqsim sweep --random --model kafka --set kafka.version=2.4 --set kafka.producer.acks=1`,
+  mqsim sweep --random --model kafka --set kafka.producer.acks=1`,
 		Args:              cobra.ArbitraryArgs,
 		ValidArgsFunction: a.scenarioArgs,
 		RunE:              func(c *cobra.Command, args []string) error { return a.sweep(c, args, &o) },
 	}
 	fs := c.Flags()
 	o.seeds.most = maxSweepSeeds
-	fs.Var(&o.seeds, "seeds", a.say("the seeds to run, such as 1..500 (default 1..100)"))
-	fs.StringVarP(&o.pattern, "match", "k", "", a.say("sweep only scenarios whose name contains `PATTERN` (wildcards: * and ?)"))
+	_ = o.seeds.Set("1..100")
+	a.seedFlag(fs, &o.seed)
+	fs.Var(&o.seeds, "seeds", a.say(seedForms, i18n.T("the `SEEDS` to run")))
+	fs.StringVarP(&o.pattern, "match", "k", "", a.say("only scenarios whose name contains `PATTERN` (or matches it, with * or ?)"))
 	fs.StringSliceVar(&o.systems, "systems", nil, a.say("run only the systems `A,B`"))
-	fs.StringArrayVar(&o.sets, "set", nil, a.say("override a scenario value, as `PATH=VALUE` (repeatable)"))
+	fs.StringArrayVar(&o.sets, "set", nil, a.say(scenarioSetHelp))
 	fs.IntVarP(&o.jobs, "jobs", "j", 0, a.say("run `N` seeds in parallel (0: one per core)"))
 	a.limitFlag(c, &o.noLimit)
 	fs.StringVar(&o.shard, "shard", "", a.say("run only shard `I/N`; auto or auto/N takes the index from the batch or CI system"))
 	fs.StringVar(&o.results, "results", "", a.say("store the runs in `FILE` as JSON lines, and resume from it"))
-	fs.StringVar(&o.ties, "ties", "insertion", a.say("order of simultaneous events: `insertion`, or shuffle (randomised by the seed)"))
+	fs.StringVar(&o.ties, "ties", "insertion", a.say("the `ORDER` of simultaneous events: insertion, or shuffle (randomised by the seed)"))
 	fs.IntVar(&o.check, "check-every", 100, a.say("run every `N`th seed twice to check determinism (0: never)"))
 	fs.BoolVar(&o.random, "random", false, a.say("generate a random scenario from each seed"))
-	fs.StringVar(&o.model, "model", "", a.say("with --random, the broker to test: %s", strings.Join(random.Models, ", ")))
+	fs.StringVar(&o.model, "model", "", a.say("with --random, the `BROKER` to test: %s", strings.Join(random.Models, ", ")))
 	fs.BoolVar(&o.wide, "wide", false, a.say("with --random, also randomise versions, settings, client behaviour and operations"))
 	fs.BoolVar(&o.unbounded, "unbounded", false, a.say("with --random, allow a majority of the servers to be down at once"))
 	fs.StringSliceVar(&o.faults, "faults", nil, a.say("with --random, inject only these fault `ACTIONS`"))
 	fs.StringVar(&o.shrink, "shrink", "", a.say("with --random, write a minimal scenario for each kind of finding to `DIR`"))
 	fs.IntVar(&o.budget, "shrink-runs", 200, a.say("use at most `N` runs to minimise the scenario of each finding"))
-	fs.BoolVarP(&o.quiet, "quiet", "q", false, a.say("hide the sweep's progress and warnings"))
+	fs.BoolVarP(&o.quiet, "quiet", "q", false, a.say("show neither progress nor warnings"))
 	mustComplete(c, "model", random.Models)
 	mustComplete(c, "faults", random.Actions())
 	a.registerSweepForm(c, &o.form, &o.output, &o.force)
 	must(c, "systems", a.systemsFlag)
 	must(c, "set", a.setFlag)
+	c.MarkFlagsMutuallyExclusive("seed", "seeds")
 	return c
 }
 
@@ -99,9 +102,10 @@ func (a *app) sweep(c *cobra.Command, args []string, o *sweepOptions) error {
 	if o.ties != "insertion" && o.ties != "shuffle" {
 		return usage("--ties %s: expected insertion or shuffle", o.ties)
 	}
-	if len(o.seeds.seeds) == 0 {
-		_ = o.seeds.Set("1..100")
+	if c.Flags().Changed("seed") {
+		o.seeds = seedsFlag{text: strconv.FormatUint(o.seed, 10), seeds: []uint64{o.seed}}
 	}
+	a.noteSeedCount(&o.runOptions)
 	files, err := a.files(o.force, scenarioFiles(args)...)
 	if err != nil {
 		return err

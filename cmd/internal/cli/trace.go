@@ -43,12 +43,13 @@ func (a *app) traceCommand() *cobra.Command {
 		RunE:              func(c *cobra.Command, args []string) error { return a.trace(c, args, o) },
 	}
 	fs := c.Flags()
-	fs.StringVar(&o.message, "message", "", a.say("the `ID` of the message, for example p0-20418; or 'lost' or 'harmed' for the first such message"))
+	fs.StringVar(&o.message, "message", "", a.say("the `ID` of the message, such as p0-20418; 'lost' for the first lost message; "+
+		"'harmed' for the first with the run's worst outcome"))
 	fs.DurationVar(&o.at, "at", 0, a.say("follow the first message that is sent at or after `TIME`, for example 12.5s"))
 	fs.IntVar(&o.count, "count", 1, a.say("follow `N` consecutive messages"))
 	fs.StringSliceVar(&o.systems, "systems", nil, a.say("run only the systems `A,B`"))
-	fs.StringArrayVar(&o.sets, "set", nil, a.say("override a scenario value, as `PATH=VALUE` (repeatable)"))
-	fs.Uint64Var(&o.seed, "seed", 0, a.say("use seed `N` instead of the scenario's seed"))
+	fs.StringArrayVar(&o.sets, "set", nil, a.say(scenarioSetHelp))
+	a.seedFlag(fs, &o.seed)
 	a.limitFlag(c, &o.noLimit)
 	fs.VarP(&o.format, "format", "f", a.say("output format: %s", "table, json, diagram"))
 	mustComplete(c, "format", o.format.words)

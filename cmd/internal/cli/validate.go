@@ -13,7 +13,7 @@ func (a *app) validateCommand() *cobra.Command {
 	var quiet bool
 	c := &cobra.Command{
 		Use:               "validate FILE ...",
-		Short:             a.say("check scenario files and report every problem with its position"),
+		Short:             a.say("check scenario files for errors, without running them"),
 		Args:              cobra.MinimumNArgs(1),
 		ValidArgsFunction: a.scenarioArgs,
 		RunE:              func(_ *cobra.Command, args []string) error { return a.validate(args, quiet) },

@@ -63,5 +63,5 @@ func drawCommand(d random.Drawing, seed uint64) string {
 	if len(d.Faults) > 0 {
 		line += " --faults " + strings.Join(d.Faults, ",")
 	}
-	return fmt.Sprintf("%s --seeds %d", line, seed)
+	return fmt.Sprintf("%s --seed %d", line, seed)
 }

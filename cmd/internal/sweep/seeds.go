@@ -24,7 +24,7 @@ func parseSpans(text string) (out []span, err error) {
 			s.last, err = strconv.ParseUint(last, 10, 64)
 		}
 		if err != nil {
-			return nil, i18n.Errorf("%q is neither a seed (7) nor a range (1..20)", part)
+			return nil, i18n.Errorf("%q is neither a number (20) nor a range (1..20)", part)
 		}
 		if s.last < s.first {
 			return nil, i18n.Errorf("%q ends before it begins", part)
@@ -62,7 +62,7 @@ func spansText(list []span) string {
 // ErrSeeds says that a call names too many seeds.
 var ErrSeeds = i18n.Errorf("too many seeds")
 
-// ParseSeeds reads what --seeds takes, 7, 1..20 and lists of both, in the order in which it is written. text names the same
+// ParseSeeds reads a list of seeds and ranges, such as 7,10..20, in the order in which it is written. text names the same
 // seeds in their shortest form.
 func ParseSeeds(from string, most int) (seeds []uint64, text string, err error) {
 	list, err := parseSpans(from)

@@ -51,7 +51,7 @@ func TestShrinkLeavesTheCause(t *testing.T) {
 		}
 		require.Empty(t, s.Plan.Value("producer", "acks"))
 		require.Contains(t, s.Summary.En, `2 messages are "stranded" although no setting allows it (such as p0-1) after kill of broker-1`)
-		require.Contains(t, s.File(), fmt.Sprintf("# Found by: mqsim sweep --random --model kafka --faults kill,pause,delay,loss,cpu --seeds %d\n", seed))
+		require.Contains(t, s.File(), fmt.Sprintf("# Found by: mqsim sweep --random --model kafka --faults kill,pause,delay,loss,cpu --seed %d\n", seed))
 		_, problems := scenarios.Load("small.yaml", []byte(s.File()))
 		require.Empty(t, problems, "the file with its story loads")
 	}

@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model kafka --set kafka.version=2.8 --unbounded --seeds 127
+# Found by: mqsim sweep --random --model kafka --set kafka.version=2.8 --unbounded --seed 127
 # 2 of 3 faults are left after 33 runs.
 # class: internal-error
 # story: internal-error (internal error in random-kafka-127, system kafka, seed 127 (please report it): kafka log: append to a full time index kafka-logs/__consumer_offsets-3/00000000000000000000.timeindex) without any fault.

@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model kafka --seeds 1644
+# Found by: mqsim sweep --random --model kafka --seed 1644
 # class: violation uncommitted-read
 # story: 63 messages are "uncommitted-read" and no setting allows it (such as p0-317, p0-318, p0-319) after kill of broker-1 at 6 s for 1 s, then stop of broker-1 at 29 s for 1 s, then power-loss of broker-1 at 36 s for 1 s.
 name: random-kafka-1644

@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model kafka --set kafka.version=4.2 --unbounded --seeds 2159
+# Found by: mqsim sweep --random --model kafka --set kafka.version=4.2 --unbounded --seed 2159
 # 3 of 10 faults are left after 150 runs.
 # class: violation truncated-by-new-leader
 # story: 1 messages are "truncated-by-new-leader" and no setting allows it (such as p0-1273) after partition of broker-1 at 13.533 s for 13.059 s, then partition of broker-1 at 36 s for 24 s, then kill of broker-1 at 55 s for 1 s, then kill of broker-2 at 55 s for 1 s, then kill of broker-3 at 55 s for 1 s.

@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model kafka --set kafka.version=0.10 --unbounded --seeds 2222
+# Found by: mqsim sweep --random --model kafka --set kafka.version=0.10 --unbounded --seed 2222
 # 3 of 8 faults are left after 44 runs.
 # class: invariant kafka-I2
 # story: invariant kafka-I2 (kafka-I2: t0-0 on broker-1: acknowledged below 34, but the log of ISR member broker-2 ends at 32) after stop of broker-2 at 9.637 s for 0.167 s, then delay of broker-1+broker-2+broker-3+broker-4 at 9.805 s for 0.141 s, then reset of broker-1+broker-2+broker-3+broker-4 at 9.808 s for 0.362 s.

@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model kafka --set kafka.version=2.8 --unbounded --seeds 3256
+# Found by: mqsim sweep --random --model kafka --set kafka.version=2.8 --unbounded --seed 3256
 # 2 of 8 faults are left after 100 runs.
 # class: violation inconsistent-offset
 # story: 156 messages are "inconsistent-offset" and no setting allows it (such as p0-160, p0-159, p0-158) after power-loss of broker-1 at 13 s for 0.5 s, then power-loss of broker-2 at 13 s for 0.5 s, then power-loss of broker-3 at 13 s for 0.5 s, then cpu of broker-1 at 45 s for 7 s.

@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model kafka --set kafka.version=4.2 --unbounded --seeds 3445
+# Found by: mqsim sweep --random --model kafka --set kafka.version=4.2 --unbounded --seed 3445
 # 2 of 10 faults are left after 150 runs.
 # class: internal-error
 # story: internal-error (internal error in random-kafka-3445, system kafka, seed 3445 (please report it): sim: event for node 23 kind 0 at 43.291660303s (43291660303 ns) is before now 43.65s (43650000000 ns)) without any fault.

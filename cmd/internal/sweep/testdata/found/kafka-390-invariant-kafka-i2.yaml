@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model kafka --set kafka.version=0.10 --unbounded --seeds 390
+# Found by: mqsim sweep --random --model kafka --set kafka.version=0.10 --unbounded --seed 390
 # 1 of 4 faults are left after 30 runs.
 # class: invariant kafka-I2
 # story: invariant kafka-I2 (kafka-I2: t0-0 on broker-1: acknowledged below 651, but the log of ISR member broker-3 ends at 650) after stop of broker-1 at 7.018 s for 0.451 s.

@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model kafka --set kafka.version=2.8 --unbounded --seeds 424
+# Found by: mqsim sweep --random --model kafka --set kafka.version=2.8 --unbounded --seed 424
 # 5 of 10 faults are left after 93 runs.
 # class: invariant kafka-I3
 # story: invariant kafka-I3 (kafka-I3: t0-0 on broker-1: the new leader's log ends at 265, 271 were committed) after cpu of broker-1 at 16.596 s for 0.655 s, then cpu of broker-2 at 16.596 s for 0.655 s, then cpu of broker-3 at 16.596 s for 0.655 s, then cpu of broker-4 at 16.596 s for 0.655 s, then cpu of broker-5 at 16.596 s for 0.655 s, then disk-slow of broker-1 at 17 s for 2 s, then disk-slow of broker-2 at 17 s for 2 s, then disk-slow of broker-3 at 17 s for 2 s, then disk-slow of broker-4 at 17 s for 2 s, then disk-slow of broker-5 at 17 s for 2 s, then cpu of broker-1 at 17.252 s for 0.292 s, then stop of broker-1 at 17.261 s for 0.281 s, then stop of broker-2 at 17.261 s for 0.281 s, then stop of broker-3 at 17.261 s for 0.281 s, then stop of broker-4 at 17.261 s for 0.281 s, then stop of broker-5 at 17.261 s for 0.281 s, then cpu of broker-1 at 17.6 s for 0.6 s.

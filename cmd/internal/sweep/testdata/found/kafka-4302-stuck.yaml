@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model kafka --set kafka.version=0.10 --unbounded --seeds 4302
+# Found by: mqsim sweep --random --model kafka --set kafka.version=0.10 --unbounded --seed 4302
 # 3 of 8 faults are left after 25 runs.
 # class: stuck
 # story: stuck (the healed cluster did not converge: broker-1 is not registered) after power-loss of broker-1 at 13 s for 21 s, then power-loss of broker-3 at 15 s for 1 s, then power-loss of broker-2 at 15.811 s for 1.929 s.

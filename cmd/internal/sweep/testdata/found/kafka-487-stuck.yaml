@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model kafka --set kafka.version=0.10 --unbounded --seeds 487
+# Found by: mqsim sweep --random --model kafka --set kafka.version=0.10 --unbounded --seed 487
 # 3 of 5 faults are left after 150 runs.
 # class: stuck
 # story: stuck (the healed cluster did not converge: t0-0 has broker-1 outside its ISR) after stop of broker-2 at 11.7 s for 0.3 s, then stop of broker-1 at 12 s for 1 s, then pause of broker-1 at 12.036 s for 8.007 s, then pause of broker-2 at 12.036 s for 8.007 s, then pause of broker-3 at 12.036 s for 8.007 s, then pause of broker-4 at 12.036 s for 8.007 s.

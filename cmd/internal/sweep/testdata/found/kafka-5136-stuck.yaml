@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model kafka --set kafka.version=0.10 --unbounded --seeds 5136
+# Found by: mqsim sweep --random --model kafka --set kafka.version=0.10 --unbounded --seed 5136
 # 2 of 7 faults are left after 40 runs.
 # class: stuck
 # story: stuck (the healed cluster did not converge: t0-0 has no leader) after kill of broker-1 at 7.9 s for 0.3 s, then reset of broker-1+broker-2+broker-3+broker-4+broker-5 at 13 s for 2 s.

@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model kafka --set kafka.version=0.10 --unbounded --seeds 5254
+# Found by: mqsim sweep --random --model kafka --set kafka.version=0.10 --unbounded --seed 5254
 # 3 of 6 faults are left after 40 runs.
 # class: violation unreplicated-tail
 # story: 97 messages are "unreplicated-tail" and no setting allows it (such as p0-764, p0-766, p0-768) after stop of broker-1 at 26 s for 1 s, then bandwidth of broker-1 at 26 s for 7 s, then power-loss of broker-1 at 33 s for 1 s, then power-loss of broker-2 at 33 s for 1 s, then power-loss of broker-3 at 33 s for 1 s.

@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model kafka --set kafka.version=0.10 --unbounded --seeds 6312
+# Found by: mqsim sweep --random --model kafka --set kafka.version=0.10 --unbounded --seed 6312
 # 3 of 9 faults are left after 60 runs.
 # class: violation inconsistent-offset
 # story: 3 messages are "inconsistent-offset" and no setting allows it (such as p0-427, p0-428, p0-429) after stop of broker-2 at 15 s for 1 s, then pause of broker-1 at 19 s for 18.6 s, then pause of broker-2 at 19 s for 18.6 s, then pause of broker-3 at 19 s for 18.6 s, then stop of broker-2 at 30 s for 1 s.

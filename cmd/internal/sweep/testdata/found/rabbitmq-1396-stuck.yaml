@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model rabbitmq --seeds 1396
+# Found by: mqsim sweep --random --model rabbitmq --seed 1396
 # class: stuck
 # story: stuck (the healed cluster did not converge: t0-0 does not run) after kill of n1 at 4.6 s for 0.5 s, then partition of n2 at 5 s for 1 s, then stop of n3 at 30 s for 1 s, then kill of n4 at 32 s for 1 s, then partition of n5 at 32.109 s for 6.945 s.
 name: random-rabbitmq-1396

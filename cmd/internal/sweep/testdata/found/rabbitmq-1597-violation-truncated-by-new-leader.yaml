@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model rabbitmq --seeds 1597
+# Found by: mqsim sweep --random --model rabbitmq --seed 1597
 # 5 of 10 faults are left after 200 runs.
 # class: violation truncated-by-new-leader
 # summary: 37 messages are "truncated-by-new-leader" although no setting allows it (such as p0-280, p0-281, p0-282) after stop of n5 at 17 s for 1 s, stop of n4 at 17 s for 1 s, cpu of n2 at 18 s for 13 s, partition of n3 at 20.321 s for 0.427 s and stop of n1 at 28 s for 1 s.

@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model rabbitmq --seeds 216
+# Found by: mqsim sweep --random --model rabbitmq --seed 216
 # class: stuck
 # story: stuck (the healed cluster did not converge: t0-0 has 1 of 2 mirrors) after partition of n1 at 37 s for 2 s.
 name: random-rabbitmq-216

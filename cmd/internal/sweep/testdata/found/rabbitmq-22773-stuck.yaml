@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model rabbitmq --seeds 22773; 6 of 10 faults are left after 200 runs.
+# Found by: mqsim sweep --random --model rabbitmq --seed 22773; 6 of 10 faults are left after 200 runs.
 # class: stuck
 # story: stuck (the healed cluster did not converge: t0-0 does not run) after kill of n1 at 10 s for 0.5 s, then stop of n5 at 18 s for 1 s, then power-loss of n4 at 19 s for 1 s, then kill of n3 at 20 s for 1 s, then stop of n2 at 30 s for 1 s, then stop of n1 at 36 s for 1 s.
 name: random-rabbitmq-22773

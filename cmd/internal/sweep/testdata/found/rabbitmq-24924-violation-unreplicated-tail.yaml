@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model rabbitmq --seeds 24924; 3 of 8 faults are left after 200 runs.
+# Found by: mqsim sweep --random --model rabbitmq --seed 24924; 3 of 8 faults are left after 200 runs.
 # class: violation unreplicated-tail
 # story: 1 messages are "unreplicated-tail" and no setting allows it (such as p0-120) after reset of n2 at 12 s for 0.5 s, then power-loss of n3 at 15 s for 1 s, then power-loss of n1 at 20 s for 1 s.
 # autopsy of p0-120 (unreplicated-tail):

@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model rabbitmq --seeds 25712; 3 of 10 faults are left after 200 runs.
+# Found by: mqsim sweep --random --model rabbitmq --seed 25712; 3 of 10 faults are left after 200 runs.
 # class: stuck
 # story: stuck (the healed cluster did not converge: t0-1 has a mirror that is not synchronised on n5) after kill of n5 at 9 s for 1 s, then disk-slow of n1 at 9 s for 14 s, then kill of n5 at 29 s for 1 s.
 name: random-rabbitmq-25712

@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model rabbitmq --seeds 26738; 1 of 10 faults are left after 200 runs.
+# Found by: mqsim sweep --random --model rabbitmq --seed 26738; 1 of 10 faults are left after 200 runs.
 # class: stuck
 # story: stuck (the healed cluster did not converge: t0-1 does not run) after partition of n2+n3 at 46 s for 1 s.
 name: random-rabbitmq-26738

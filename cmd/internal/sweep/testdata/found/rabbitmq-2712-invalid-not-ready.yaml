@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model rabbitmq --seeds 2712
+# Found by: mqsim sweep --random --model rabbitmq --seed 2712
 # class: invalid not ready
 # story: invalid not ready (not ready: after 5m0s of setup: producer-0 is not connected) without any fault.
 name: random-rabbitmq-2712

@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model rabbitmq --seeds 28556; 3 of 9 faults are left after 200 runs.
+# Found by: mqsim sweep --random --model rabbitmq --seed 28556; 3 of 9 faults are left after 200 runs.
 # class: invariant gm-gap
 # story: invariant gm-gap (gm-gap: t0-2 at n5: a broadcast was skipped) after power-loss of n1 at 9 s for 1 s, then power-loss of n4 at 13 s for 5 s, then stop of n5 at 26 s for 1 s.
 name: random-rabbitmq-28556

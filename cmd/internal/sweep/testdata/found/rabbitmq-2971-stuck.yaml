@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model rabbitmq --seeds 2971
+# Found by: mqsim sweep --random --model rabbitmq --seed 2971
 # class: stuck
 # story: stuck (the healed cluster did not converge: t0-0 has 1 of 2 mirrors) after reset of n3 at 51 s for 1 s, then bandwidth of n2 at 51 s for 5 s, then reset of n2 at 51 s for 1 s.
 name: random-rabbitmq-2971

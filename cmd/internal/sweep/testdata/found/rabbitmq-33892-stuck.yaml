@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model rabbitmq --seeds 33892; 3 of 8 faults are left after 200 runs.
+# Found by: mqsim sweep --random --model rabbitmq --seed 33892; 3 of 8 faults are left after 200 runs.
 # class: stuck
 # story: stuck (the healed cluster did not converge: n3 does not serve yet) after power-loss of n1 at 18 s for 1 s, then stop of n2 at 36.8 s for 0.2 s, then power-loss of n3 at 40 s for 1 s.
 name: random-rabbitmq-33892

@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model rabbitmq --seeds 34766; 3 of 10 faults are left after 200 runs.
+# Found by: mqsim sweep --random --model rabbitmq --seed 34766; 3 of 10 faults are left after 200 runs.
 # class: violation unreplicated-tail
 # story: 16 messages are "unreplicated-tail" and no setting allows it (such as p0-2, p0-5, p0-8) after reset of n2 at 4 s for 1 s, then power-loss of n1 at 5 s for 1 s, then power-loss of n3 at 8 s for 1 s.
 # autopsy of p0-2 (unreplicated-tail):

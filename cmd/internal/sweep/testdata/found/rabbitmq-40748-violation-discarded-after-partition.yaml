@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model rabbitmq --seeds 40748; 2 of 6 faults are left after 52 runs.
+# Found by: mqsim sweep --random --model rabbitmq --seed 40748; 2 of 6 faults are left after 52 runs.
 # class: violation discarded-after-partition
 # story: 219 messages are "discarded-after-partition" and no setting allows it (such as p0-141, p0-142, p0-143) after pause of n3 at 14 s for 24 s, then reset of n2 at 36 s for 1 s.
 # autopsy of p0-141 (discarded-after-partition):

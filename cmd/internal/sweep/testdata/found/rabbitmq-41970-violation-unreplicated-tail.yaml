@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model rabbitmq --seeds 41970; 1 of 7 faults are left after 200 runs.
+# Found by: mqsim sweep --random --model rabbitmq --seed 41970; 1 of 7 faults are left after 200 runs.
 # class: violation unreplicated-tail
 # story: 10 messages are "unreplicated-tail" and no setting allows it (such as p0-508, p0-511, p0-514) after partition of n3+n2 at 4 s for 1 s.
 # autopsy of p0-508 (unreplicated-tail):

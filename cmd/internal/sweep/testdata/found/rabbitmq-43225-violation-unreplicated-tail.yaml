@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model rabbitmq --seeds 43225; 2 of 8 faults are left after 200 runs.
+# Found by: mqsim sweep --random --model rabbitmq --seed 43225; 2 of 8 faults are left after 200 runs.
 # class: violation unreplicated-tail
 # story: 7 messages are "unreplicated-tail" and no setting allows it (such as p1-276, p1-277, p1-278) after partition of n2+n3 at 4.239 s for 0.167 s, then kill of n1 at 17 s for 1 s.
 # autopsy of p1-276 (unreplicated-tail):

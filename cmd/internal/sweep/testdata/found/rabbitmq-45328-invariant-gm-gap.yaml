@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model rabbitmq --seeds 45328; 6 of 10 faults are left after 200 runs.
+# Found by: mqsim sweep --random --model rabbitmq --seed 45328; 6 of 10 faults are left after 200 runs.
 # class: invariant gm-gap
 # story: invariant gm-gap (gm-gap: t0-0 at n1: a broadcast was skipped) after bandwidth of n1 at 7 s for 24 s, then stop of n5 at 10 s for 1 s, then stop of n5 at 15.1 s for 0.7 s, then stop of n1 at 15.194 s for 0.266 s, then bandwidth of n3 at 15.897 s for 7.078 s, then stop of n2 at 21 s for 1 s.
 name: random-rabbitmq-45328

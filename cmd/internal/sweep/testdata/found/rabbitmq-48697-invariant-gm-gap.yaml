@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model rabbitmq --seeds 48697; 4 of 9 faults are left after 200 runs.
+# Found by: mqsim sweep --random --model rabbitmq --seed 48697; 4 of 9 faults are left after 200 runs.
 # class: invariant gm-gap
 # story: invariant gm-gap (gm-gap: t0-1 at n3: a broadcast was skipped) after partition of n2+n1 at 27.112 s for 10.109 s, then cpu of n3 at 32 s for 15 s, then delay of n2 at 37 s for 3 s, then kill of n1 at 48 s for 1 s.
 name: random-rabbitmq-48697

@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model rabbitmq --seeds 5006; 2 of 5 faults are left after 200 runs.
+# Found by: mqsim sweep --random --model rabbitmq --seed 5006; 2 of 5 faults are left after 200 runs.
 # class: invariant gm-gap
 # story: invariant gm-gap (gm-gap: t0-2 at n2: a broadcast was skipped) after partition of n2 at 8 s for 0.5 s, then partition of n2+n1 at 8 s for 1 s.
 name: random-rabbitmq-5006

@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model rabbitmq --seeds 52535; 3 of 10 faults are left after 200 runs.
+# Found by: mqsim sweep --random --model rabbitmq --seed 52535; 3 of 10 faults are left after 200 runs.
 # class: stuck
 # story: stuck (the healed cluster did not converge: n2 does not serve yet) after power-loss of n2 at 7 s for 24 s, then stop of n1 at 37 s for 1 s, then stop of n3 at 53 s for 1 s.
 name: random-rabbitmq-52535

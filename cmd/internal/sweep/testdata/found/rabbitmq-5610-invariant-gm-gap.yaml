@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model rabbitmq --seeds 5610
+# Found by: mqsim sweep --random --model rabbitmq --seed 5610
 # 4 of 8 faults are left after 200 runs.
 # class: invariant gm-gap
 # summary: invariant gm-gap (gm-gap: t0-0 at n3: a broadcast was skipped) after stop of n1 at 8.9 s for 20 s, stop of n4 at 35 s for 1 s, loss of n3 at 35.2 s for 9.8 s and partition of n5 at 36.169 s for 2.933 s.

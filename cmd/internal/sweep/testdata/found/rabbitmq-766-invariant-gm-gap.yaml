@@ -1,4 +1,4 @@
-# Found by: mqsim sweep --random --model rabbitmq --seeds 766
+# Found by: mqsim sweep --random --model rabbitmq --seed 766
 # 2 of 3 faults are left after 36 runs.
 # class: invariant gm-gap
 # summary: invariant gm-gap (gm-gap: t0-0 at n2: a broadcast was skipped) after disk-stall of n1 at 30.613 s for 10.16 s and reset of n1 at 40.779 s for 0.11 s.
