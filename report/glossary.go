@@ -94,13 +94,16 @@ func glossary() []meaning {
 		{append(pageWords("Promises"), labelAllowedBy, labelKnownDefect, labelViolation, labelGuarantees),
 			"How an outcome, such as a loss, relates to the broker's guarantees: " +
 				"it is allowed by a setting, is a known defect of the version, or violates a guarantee."},
-		{append(pageWords("Faults", "Operations"), labelFaults, labelOperations, labelTookEffect, labelAbsorbed), "The faults and operations applied to the cluster, with their hosts and times. A fault has no further effect if its target was already in that state."},
+		{append(pageWords("Faults", "Operations"), "fault", labelFaults, labelOperations, labelTookEffect, labelAbsorbed),
+			"A fault is a failure that the scenario injects, such as a crash or a network partition. " +
+				"An operation is a command of an operator. A fault has no further effect if its target was already in that state."},
 		{append(pageWords("Config", "Value", "Usual", "Details"), labelConfiguration), "The settings that the scenario specifies for a system, and the defaults of that system's version."},
 		{append(pageWords("Fidelity"), labelAssumptions), "What mqsim assumes or does not model, and what the results therefore cannot show."},
 		{words{labelTrace, labelHeldBy, labelInProcess, labelInCache, labelOnDisk, labelRemoved}, "What happened to one message: which servers held it, when it reached process memory, the page cache and the disk, and why each replica was removed."},
-		{words{labelReproduce, labelSeed}, "The same scenario, seed and mqsim version give the same result, byte for byte."},
+		{words{labelReproduce, labelSeed}, "The seed decides what a real cluster leaves to chance, such as the timing of heartbeats. " +
+			"The same scenario, seed and mqsim version give the same result, byte for byte."},
 		{words{labelMedian, labelMoreSeeds}, "The run is repeated with up to nine further seeds, and a cell is the range over all of them. " +
-			"The verdict is that of the scenario's seed. With --seeds, every seed counts, and the table has a row of medians."},
+			"An expectation has to hold on each seed. With --seeds, you choose the seeds, and the table has a row of medians."},
 		{words{labelSeeAlso}, "A built-in scenario that continues this one. The key seeAlso names it."},
 		{words{labelLesson}, "What a built-in scenario was written to show. mqsim show has the whole text."},
 		{append(pageWords("Rules"), labelRules), "The broker behaviour that explains a result, with its source."},
