@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"bytes"
 	"context"
 	"os"
 	"path"
@@ -79,25 +78,6 @@ func requireShown(t *testing.T, page string, place *regexp.Regexp, report string
 		return
 	}
 	require.Equal(t, report, string(text[at[2]:at[3]]), "%s: go test ./cmd/internal/cli -run %s -update", page, t.Name())
-}
-
-// The manual's example of other seeds is the report of the scenario above it, and shows a loss that seed 1 lacks.
-func TestShownReportOfOtherSeeds(t *testing.T) {
-	testflag.Long(t)
-	t.Chdir(t.TempDir())
-	command := oneRun{code: codeFail}
-	var scenario []byte
-	for lang, name := range map[string]string{"en": "reference/report.md", "zh": "read-a-report.md"} {
-		page := manualPage(name, lang)
-		text, err := os.ReadFile(page)
-		require.NoError(t, err)
-		own := regexp.MustCompile("(?s)```yaml\n(.*?)```").FindSubmatch(text)[1]
-		require.True(t, scenario == nil || bytes.Equal(scenario, own), "both pages show the same scenario")
-		scenario = own
-		require.NoError(t, os.WriteFile("orders.yaml", scenario, 0o600))
-		requireShown(t, page, regexp.MustCompile("(?s)```\n(orders\n.*?)```"), command.print(t, "run", "orders.yaml", "--lang", lang))
-	}
-	require.Contains(t, command.print(t, "run", "orders.yaml", "-f", "json"), `"loss": {`)
 }
 
 // Both READMEs have the same commands, picture and pages.

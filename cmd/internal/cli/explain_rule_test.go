@@ -1,6 +1,8 @@
 package cli
 
 import (
+	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -12,5 +14,18 @@ func TestExplainDescribesARule(t *testing.T) {
 		require.True(t, ok)
 		require.Contains(t, text, want)
 		require.Contains(t, text, "ExpiryQueue.java")
+	}
+}
+
+// Each term that the page of concepts sets in bold begins a definition, in the language of that page.
+func TestExplainDefinesTheConcepts(t *testing.T) {
+	for _, lang := range []string{"en", "zh"} {
+		terms := regexp.MustCompile(`\*\*(.+?)\*\*`).FindAllStringSubmatch(read(manualPage("concepts.md", lang)), -1)
+		require.Greater(t, len(terms), 16)
+		for _, match := range terms {
+			term := strings.ToLower(match[1])
+			var command oneRun
+			require.Regexp(t, "(?m)^"+regexp.QuoteMeta(term)+"[:：（]", command.print(t, "explain", term, "--lang", lang))
+		}
 	}
 }

@@ -33,7 +33,7 @@ func listGuides(t *testing.T) (names []string) {
 	for _, entry := range entries {
 		names = append(names, "guides/"+entry.Name())
 	}
-	return names
+	return append(names, "concepts.md") // which teaches by an example too
 }
 
 // stepsOf returns the blocks of a guide that a test can follow.
@@ -65,8 +65,7 @@ func TestGuidesWork(t *testing.T) {
 }
 
 func TestChineseGuidesHaveTheSameSteps(t *testing.T) {
-	for _, name := range []string{"learn", "read-a-report", "audit", "ci"} {
-		page := "guides/" + name + ".md"
+	for _, page := range []string{"concepts.md", "guides/learn.md", "guides/read-a-report.md", "guides/audit.md", "guides/ci.md"} {
 		english := withoutLanguage(parseBlocks(read(manualPage(page, "en"))))
 		require.NotEmpty(t, english, page)
 		require.Equal(t, english, withoutLanguage(parseBlocks(read(manualPage(page, "zh")))), page)
