@@ -24,6 +24,7 @@ func (x *execution) readEndState() *endState {
 }
 
 // sendFinal lets the producers send once to each partition that they can still choose, and notes what blocks those that fail.
+// These messages are not part of the trace hash, but they do appear in the files of --data-dir.
 func (x *execution) sendFinal() {
 	x.end = x.readEndState()
 	x.w.Unrecorded(func() {

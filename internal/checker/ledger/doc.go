@@ -45,4 +45,9 @@
 // Downtime within the limit is not reported, nor is a single send that fails within it, nor are other
 // incidents within twice the limit, unless several of their sends fail until the end. Nor is a write incident that begins after the load.
 // The metrics write_downtime and read_downtime are the lengths of the longest incidents of the kind down.
+//
+// # Known errors
+//
+// A RocketMQ send that is retried on another broker group counts on its first queue, so the downtime of single queues can be wrong if both
+// groups fail. In a served session, a partition that is down while its consumer works through a backlog is reported as lagging.
 package ledger
