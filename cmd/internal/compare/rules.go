@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 
 	"github.com/mqsim/mqsim/cmd/internal/compare/git"
+	"github.com/mqsim/mqsim/cmd/internal/importer/inputs"
 	"github.com/mqsim/mqsim/gate"
 	"github.com/mqsim/mqsim/internal/base/outfile"
 	"github.com/mqsim/mqsim/internal/base/textfile"
@@ -24,7 +25,7 @@ type Rules struct {
 }
 
 // DefaultAcceptFile is looked for in the working directory, and then in the repository's root.
-const DefaultAcceptFile = "mqsim-accepted.txt"
+const DefaultAcceptFile = inputs.AcceptFile
 
 // findAccepted returns the default of --accept.
 func findAccepted(tree *git.Tree) string {

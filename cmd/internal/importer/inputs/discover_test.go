@@ -68,6 +68,18 @@ func TestFilesAreGroupedByDeployment(t *testing.T) {
 	}
 }
 
+func TestAcceptedChangesAreNoConfiguration(t *testing.T) {
+	unreadOf := func(name, text string) []importer.Omission {
+		found, err := Find(".", optionsFor("kafka.yaml", strimzi+"1", name, text))
+		require.NoError(t, err)
+		return found.Clusters[0].Reading.Unread
+	}
+
+	require.Empty(t, unreadOf(AcceptFile, "# min.insync.replicas=1 is enough here\nbus kafka.broker.min.insync.replicas=1\n"))
+	require.Empty(t, unreadOf("ci/approved.txt", "./ kafka.broker.min.insync.replicas=1\n"))
+	require.NotEmpty(t, unreadOf("notes.txt", "./kafka-configs.sh --add-config min.insync.replicas=1\n"))
+}
+
 func TestTopicsJoinTheOnlyDeployment(t *testing.T) {
 	found, err := Find(".", optionsFor("compose.yaml", compose, "state/topics.txt", topics))
 	clusters := found.Clusters

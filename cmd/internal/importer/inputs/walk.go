@@ -17,12 +17,15 @@ var (
 	passedOver   = lazyregexp.New(`^(\..*|node_modules|vendor|target|testdata|roles|group_vars|host_vars)/$`)
 	chartValues  = lazyregexp.New(`values.*\.ya?ml$`)
 	overrideFile = lazyregexp.New(`^(.*compose)\.override(\.ya?ml)$`)
-	// ownReport matches a report of mqsim in JSON, which quotes settings but deploys nothing.
-	ownReport   = lazyregexp.New(`"schema": ?"mqsim\.|"name": "mqsim audit"`)
+	// ownContent matches a report of mqsim in JSON, and a line of compare --accept in a file of any name. Both quote settings but deploy nothing.
+	ownContent  = lazyregexp.New(`(?m)"schema": ?"mqsim\.|"name": "mqsim audit"|^\./\S* \w[\w-]*\.[^\s=]+=`)
 	localModule = lazyregexp.New(`(?m)^\s*source\s*=\s*"(\.[^"]*)"`)
 	// listedPath matches an entry of a list, or the value of path, in a kustomization.
 	listedPath = lazyregexp.New(`(?m)(?:^[ \t-]*path: |^[ \t]*- |^[ \t-]*\{path: |[\[,] *)["']?([\w./-]+)`)
 )
+
+// AcceptFile is the default file of compare --accept. It quotes settings, also in its comments, but belongs to no deployment.
+const AcceptFile = "mqsim-accepted.txt"
 
 // walk collects the candidates in a folder and below it. It does not follow links to folders.
 func (s *search) walk(folder string) {
@@ -78,7 +81,7 @@ func (s *search) addChart(folder string, entries []string) {
 // addFile adds a file to the candidate to which it belongs, if it has one of the formats.
 func (s *search) addFile(name string) {
 	base := filepath.Base(name)
-	if strings.HasPrefix(base, ".") || !slices.ContainsFunc(formats, func(f *format) bool { return f.files.MatchString(base) }) {
+	if strings.HasPrefix(base, ".") || base == AcceptFile || !slices.ContainsFunc(formats, func(f *format) bool { return f.files.MatchString(base) }) {
 		return
 	}
 	for _, file := range s.open(name) {
@@ -88,7 +91,7 @@ func (s *search) addFile(name string) {
 		case holdsScenario(file): // its name can suggest a format
 			s.found.Scenarios = append(s.found.Scenarios, name)
 		case f == nil:
-			if decidingSetting.MatchString(text) && !ownReport.MatchString(text) {
+			if decidingSetting.MatchString(text) && !ownContent.MatchString(text) {
 				s.strays = append(s.strays, name)
 			}
 		case f.unit == eachFolder:
