@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/report/benchtable"
 )
 
@@ -32,6 +33,22 @@ func (r *Report) wordAnswer(lang string) *answer {
 	a.Note = i18n.Sprintf(lang, "Machines include controllers, ZooKeeper servers and NameServers. The low end is for a real cluster that reaches "+
 		"only the bottom of the range. The other figures are those of each cluster as the scenario has it.")
 	return a
+}
+
+// fitTable returns the table for a terminal. If it is too wide, it leaves out the rates, which the table of the states has too.
+func (a *answer) fitTable(lang string, width int) *layout.Table {
+	whole := a.Table.Text(lang)
+	head, _ := whole.Lines(width)
+	if rule := head[len(head)-1]; layout.Columns(rule) <= width {
+		return whole
+	}
+
+	narrow := benchtable.Table{Extra: a.Table.Extra}
+	for _, row := range a.Table.Rows {
+		row.Healthy, row.BrokerDown = benchtable.Figure{}, benchtable.Figure{}
+		narrow.Rows = append(narrow.Rows, row)
+	}
+	return narrow.Text(lang)
 }
 
 func (sys System) makeRow() benchtable.Row {

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -20,6 +21,29 @@ func TestSizingOpensWithTheMachines(t *testing.T) {
 	for _, format := range []string{"table", "markdown", "html"} {
 		answer, _, _ := strings.Cut(text(t, sys, format), "limited by")
 		assert.Regexp(t, `machines.*lost.*x.* ?6\D+9\D.*brokers=3 \(6 machines\) carries 40 messages/s.*power loss in zone`, answer, format)
+	}
+}
+
+func TestTheAnswerFitsATerminal(t *testing.T) {
+	r := &Report{Systems: []System{{
+		Name:   "rabbitmq",
+		States: []State{{Failure: noFailure, Rate: 182_000}, {Failure: brokerDown, Rate: 151_000, Down: []string{"n1"}}},
+		Sizing: &Sizing{Machines: 12},
+		Impact: &Impact{WriteDowntime: result.Never, ReadDowntime: result.Never},
+	}}}
+
+	for _, lang := range []string{"en", "zh"} {
+		for _, width := range []int{80, 120} {
+			var out strings.Builder
+			require.NoError(t, r.wordAnswer(lang).fitTable(lang, width).Write(&out, width))
+			for line := range strings.Lines(layout.Release(out.String())) {
+				assert.LessOrEqual(t, layout.Columns(strings.TrimSuffix(line, "\n")), width, out.String())
+			}
+			assert.Contains(t, out.String(), "12")
+			if width == 120 {
+				assert.Contains(t, out.String(), "151,000/s")
+			}
+		}
 	}
 }
 

@@ -47,7 +47,7 @@ func (v view) text(w io.Writer, look report.Options) error {
 	paragraph("", v.Title)
 	b.WriteString("\n")
 	if v.Answer != nil {
-		if err := v.Answer.Table.Text(look.Lang).Write(&b, width); err != nil {
+		if err := v.Answer.fitTable(look.Lang, width).Write(&b, width); err != nil {
 			return err
 		}
 		b.WriteString("\n")
