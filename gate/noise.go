@@ -6,11 +6,12 @@ import (
 )
 
 // A comparison tests dozens of figures, so each test must rarely fire by chance. With ten seeds a side, each of the two
-// below does so about once in 200 times or less, before budgets and floors.
+// below does so about once in 200 times or less, before budgets and floors (go test ./gate -run ErrorRates -v).
 const (
 	// standardErrors is by how many of them two means must differ.
 	standardErrors = 4
-	// rarely is the highest probability with which chance may put the worst runs all on the new side.
+	// rarely is the highest probability with which chance may put the worst runs all on the new side. It takes six of ten seeds
+	// that are worse than the baseline's worst, or seven of thirty.
 	rarely = 0.01
 	// fewestPairs is how many seeds it takes to estimate the noise from their differences.
 	fewestPairs = 5

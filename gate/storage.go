@@ -10,6 +10,9 @@ import (
 )
 
 // This file fails a change after which servers no longer find their data. No simulation shows that, because each begins with a new cluster.
+// The importer finds the addresses (auditrecord.VolumeID). Commands that keep the data, such as docker compose -p and terraform state mv,
+// are in no file, so the user accepts such a change. Only compare --against knows the folders of Compose projects: two stored audits may
+// be of copies in different folders.
 
 // placedVolume is a volume with the place of its server.
 type placedVolume struct {

@@ -7,8 +7,8 @@ permissions:
   security-events: write
   actions: read  # for a private repository
 env:
-  MQSIM_REPOSITORY: "<URL of a repository that has mqsim>"  # replace this: your clone, a mirror or a fork
-  MQSIM_REVISION: "<commit or tag>"  # replace this too; the gate then changes only when you change it
+  MQSIM_REPOSITORY: "<URL of a repository that has mqsim>"  # replace this: your clone, a mirror or a fork, not the path of the Go module
+  MQSIM_REVISION: "<commit or tag>"  # replace this too; pinning it keeps the check stable
 jobs:
   audit:
     runs-on: ubuntu-latest

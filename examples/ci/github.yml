@@ -6,8 +6,8 @@ on:
   push: {branches: [main]}
 permissions: {}
 env:
-  MQSIM_REPOSITORY: "<URL of a repository that has mqsim>"  # replace this: your clone, a mirror or a fork
-  MQSIM_REVISION: "<commit or tag>"  # replace this too; the gate then changes only when you change it
+  MQSIM_REPOSITORY: "<URL of a repository that has mqsim>"  # replace this: your clone, a mirror or a fork, not the path of the Go module
+  MQSIM_REVISION: "<commit or tag>"  # replace this too; pinning it keeps the check stable
   MQSIM_FILES: .  # the files or directories of your deployments and scenarios, and flags such as --nodes 3
 jobs:
   compare:
@@ -69,6 +69,7 @@ jobs:
           # The action needs its branch to exist.
           git ls-remote --exit-code origin refs/heads/gh-pages ||
             git push origin "$(git -c user.name=mqsim -c user.email=mqsim commit-tree -m 'Begin the history' "$(git mktree </dev/null)"):refs/heads/gh-pages"
+      # Any edit can move a figure as much as another seed would, so the thresholds lie above that noise. A new MQSIM_REVISION can move all figures.
       - uses: benchmark-action/github-action-benchmark@v1
         with:
           name: Sustainable rate

@@ -5,9 +5,16 @@ mqsim:
   stage: test  # if your `stages` lack this one, name one of them
   # It has no rules, so it joins your pipelines and starts no merge request pipeline, which would replace them as the merge check.
   # If your own jobs start such pipelines by their rules, and not by `workflow: rules`, give it the same rules.
+  # A branch pipeline compares with the default branch of its own project, which checks nothing in a fork. So if you take merge requests
+  # from forks, move all jobs to merge request pipelines, with these lines in .gitlab-ci.yml itself:
+  #   workflow:
+  #     rules:
+  #       - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+  #       - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
+  #       - if: $CI_COMMIT_TAG
   variables:
-    MQSIM_REPOSITORY: "<URL of a repository that has mqsim>"  # replace this: your clone, a mirror or a fork
-    MQSIM_REVISION: "<commit or tag>"  # replace this too; the gate then changes only when you change it
+    MQSIM_REPOSITORY: "<URL of a repository that has mqsim>"  # replace this: your clone, a mirror or a fork, not the path of the Go module
+    MQSIM_REVISION: "<commit or tag>"  # replace this too; pinning it keeps the check stable
     MQSIM_FILES: .  # the files or directories of your deployments and scenarios, and flags such as --nodes 3
     GIT_DEPTH: 0  # the merge base can be any number of commits back
   cache: {key: mqsim-$MQSIM_REVISION, paths: [.mqsim/], when: always}

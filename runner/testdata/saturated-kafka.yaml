@@ -1,4 +1,4 @@
-# About 640 MB/s, limited by the brokers' links. docs/reference/performance.md has its cost.
+# About 640 MB/s, limited by the brokers' links. docs/reference/resources.md has its cost.
 name: saturated-kafka
 duration: 3s
 warmup: 400ms

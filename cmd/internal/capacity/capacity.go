@@ -1,6 +1,13 @@
 // Package capacity finds the highest rate that a cluster sustains: healthy, with a broker down and with a zone down.
 // It searches with short runs at fixed rates (runner.Probe), and aims each by the resources that the last one used.
 //
+// Such short runs have limits beyond those in docs/reference/capacity.md:
+//   - A stream with less than 1 % of the messages can fall behind unnoticed, since that is within runner.Tolerance.
+//   - Where leaders are uneven, Kafka's adaptive partitioner can move messages away from a full link, and a long run then carries more.
+//   - With few Kafka brokers and the default of one fetcher, a link can limit the rate while it is only 70 to 85 % busy. More
+//     num.replica.fetchers fill it. The size of this effect was not measured on a real cluster.
+//   - A link between zones can limit the rate, but is named only among the changes that help (improve.go).
+//
 // It may import importer, exit, limits and the packages outside cmd.
 package capacity
 

@@ -12,6 +12,10 @@ import (
 
 // This file has the load that every command assumes where the files state none. The light load of an imported scenario only keeps its
 // runs quick, and would measure its single producer. In its place, all partitions get equal shares, from clients that are not the limit.
+//
+// If the files name no topics or queues, capacity and compare run the same probes. Otherwise they divide the replicas and clients differently,
+// and usually agree within Failure.noise. They can differ by more where the imported scenario is incomplete: it has at most 12 kinds of
+// topics or queues, and a stream that stands for more partitions than it has is measured without its assignment.
 
 const (
 	// firstClients is the number of producers, and of consumers in each group, with which an assumed load begins.

@@ -8,6 +8,7 @@ import (
 
 // A quorum queue writes a message to the write-ahead log. When that log rolls over, which a probe is too short to see, what has not been
 // consumed is written again to a segment. On a full disk the rollover itself builds that backlog, so only a rate that fits twice lasts.
+// The pause of a rollover can exceed the slo at a lower rate than that.
 
 // rewritten returns the share of the produced bytes that go to quorum queues.
 func (c *cluster) rewritten() (share float64) {

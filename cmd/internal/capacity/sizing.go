@@ -111,7 +111,8 @@ func (c *cluster) sizeWithRange(ctx context.Context, target float64, given []*se
 	return z, nil
 }
 
-// size doubles the cluster until it carries the target or stops gaining, and then bisects.
+// size doubles the cluster until it carries the target or stops gaining, and then bisects. Where partitions divide unevenly, a smaller
+// cluster than the one found may also carry it.
 func (c *cluster) size(ctx context.Context, target float64, given []*search, known map[int][]*search) (*Sizing, error) {
 	key, worst := sizeKeys[c.sys.Model], weakest(given)
 	z := &sizer{cluster: c, step: 1, healthy: given[0].rate(), known: known}

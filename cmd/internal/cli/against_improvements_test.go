@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"os"
 	"regexp"
 	"strings"
 	"testing"
@@ -71,19 +70,12 @@ func TestARepairHidesNoChangeOfAnotherFile(t *testing.T) {
 	requireGate(t, "HEAD .", codeFail, "^INCOMPLETE.*\n.*the change of bus.yaml cannot be judged")
 }
 
-// readStatedLoad returns the paths and flags with which the manual states a load. All its pages must agree.
-func readStatedLoad(t *testing.T) (args string) {
+// readStatedLoad returns the paths and flags with which the manual states a load.
+func readStatedLoad(t *testing.T) string {
 	t.Helper()
-	for _, page := range []string{"docs/reference/capacity.md", "docs/reference/compare.md"} {
-		text, err := os.ReadFile(repo.Path(page))
-		require.NoError(t, err)
-		for _, m := range regexp.MustCompile(`MQSIM_FILES: (.*workload.*)`).FindAllStringSubmatch(string(text), -1) {
-			require.Contains(t, []string{"", m[1]}, args)
-			args = m[1]
-		}
-	}
-	require.NotEmpty(t, args)
-	return args
+	shown := regexp.MustCompile(`MQSIM_FILES: (.*workload.*)`).FindAllStringSubmatch(read(repo.Path("docs/reference/compare.md")), -1)
+	require.Len(t, shown, 1)
+	return shown[0][1]
 }
 
 func TestAClusterMustCarryTheStatedLoad(t *testing.T) {

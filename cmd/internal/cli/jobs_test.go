@@ -165,7 +165,7 @@ var slowCPUs = strings.NewReplacer(
 	"[throughput > 100]}\n", "[throughput > 100]}\ncpu: {cores: 1, speed: 0.02}\n",
 )
 
-// slowDown makes the rates of a case cheap to measure. The files themselves stay realistic, because docs/reference/performance.md times them.
+// slowDown makes the rates of a case cheap to measure. The files themselves stay realistic, because docs/reference/resources.md times them.
 func slowDown(t *testing.T, dir string) {
 	t.Helper()
 	top, _ := filepath.Glob(filepath.Join(dir, "*.y*ml"))

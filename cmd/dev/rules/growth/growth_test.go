@@ -92,7 +92,7 @@ func TestWorkGrowsWithTheScenario(t *testing.T) {
 		for _, name := range slices.Sorted(maps.Keys(dimensions)) {
 			t.Run(model+"/"+name, func(t *testing.T) {
 				if *everything && model == "rocketmq" && name == "topics" {
-					t.Skip("one group that reads many topics is quadratic work for the real broker; see docs/reference/performance.md")
+					t.Skip("one group that reads many topics is quadratic work for the real broker; see docs/reference/resources.md")
 				}
 				t.Parallel()
 				head := fmt.Sprintf("name: growth\nsystems: {%s: %s}\n", model, systems[model])
