@@ -16,7 +16,7 @@ import (
 
 // This file decides which changes need no mention, and what a report may show of the others.
 
-// harmless matches the keys that describe or observe a cluster, or only order its start. docs/reference/import.md lists them.
+// harmless matches the keys that describe or observe a cluster, or only order its start.
 var harmless = lazyregexp.New(`(?i)^(description|tags|(pod|common)?(labels|annotations)|depends_on|TZ|LANG)$|pull_?policy|` +
 	`log4j|logging|log[._]?level|metric|monitor|prometheus|jmx|exporter`)
 
