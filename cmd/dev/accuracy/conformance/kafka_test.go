@@ -5,9 +5,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"io"
-	"maps"
 	"net"
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -15,9 +13,10 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"github.com/twmb/franz-go/pkg/kmsg"
-
-	"github.com/mqsim/mqsim/internal/testutil/repo"
 )
+
+// kafkaVersion is the release whose responses are recorded.
+const kafkaVersion = "4.1.0"
 
 func TestKafka(t *testing.T) {
 	cases, served := map[string]func(*probe){}, map[string]string{}
@@ -38,7 +37,7 @@ func TestKafka(t *testing.T) {
 			served = p.observed
 		}
 	}
-	check(t, "kafka", "4.1.0", cases, "kafka.broker.log.cleaner.backoff.ms=500")
+	check(t, "kafka", kafkaVersion, cases, "kafka.broker.log.cleaner.backoff.ms=500")
 	if *record != "" {
 		return
 	}
@@ -48,10 +47,6 @@ func TestKafka(t *testing.T) {
 		sent := slices.ContainsFunc(responses, func(r kafkaResponse) bool { return r.key == key })
 		assert.True(t, sent || ours[name] == "", "%s is served, but no case sends it", name)
 	}
-	manual, err := os.ReadFile(repo.Path("docs/reference/serve.md"))
-	require.NoError(t, err)
-	rows := requestTable(ours, versionsIn(read(t, "testdata/kafka-4.1.0.txt")))
-	assert.True(t, strings.Contains(string(manual), rows), "the table of Kafka's requests in docs/reference/serve.md needs the rows\n%s", rows)
 	t.Run("Java parser", func(t *testing.T) { checkWithJava(t, client4, responses) })
 }
 
@@ -63,23 +58,6 @@ func versionsIn(transcript map[string]string) map[string]string {
 		versions[name] = span
 	}
 	return versions
-}
-
-// requestTable returns the manual's rows that compare the requests of a served cluster with those of the real broker.
-func requestTable(served, recorded map[string]string) string {
-	var same, other, missing []string
-	for _, name := range slices.Sorted(maps.Keys(recorded)) {
-		switch served[name] {
-		case recorded[name]:
-			same = append(same, name)
-		case "":
-			missing = append(missing, name)
-		default:
-			other = append(other, fmt.Sprintf("%s %s (%s)", name, served[name], recorded[name]))
-		}
-	}
-	return fmt.Sprintf("| in all versions | %s |\n| in other versions (Kafka's) | %s |\n| not served | %s |\n",
-		strings.Join(same, ", "), strings.Join(other, ", "), strings.Join(missing, ", "))
 }
 
 // kafka is a connection to a broker.

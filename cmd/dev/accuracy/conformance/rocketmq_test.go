@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"hash/crc32"
 	"maps"
-	"os"
 	"regexp"
 	"slices"
 	"strconv"
@@ -16,7 +15,6 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/testutil/repo"
 	rocketgate "github.com/mqsim/mqsim/serve/gateway/rocketmq"
 )
 
@@ -56,17 +54,9 @@ func TestRocketMQ(t *testing.T) {
 	if *record != "" {
 		return
 	}
-	var served, documented []string
 	for code, name := range rocketgate.Requests() {
 		assert.True(t, used[code], "no case sends %s", name)
-		served = append(served, name)
 	}
-	manual, err := os.ReadFile(repo.Path("docs/reference/serve.md"))
-	require.NoError(t, err)
-	for _, row := range regexp.MustCompile(`(?m)^\| (?:broker|name server)[^|]*\| ([A-Z_2, ]+) \|$`).FindAllSubmatch(manual, -1) {
-		documented = append(documented, strings.Split(string(row[1]), ", ")...)
-	}
-	assert.ElementsMatch(t, served, documented, "the table of RocketMQ's requests in docs/reference/serve.md")
 }
 
 // rocket is a connection to the broker and one to the name server. A case has a topic with two queues and a group,

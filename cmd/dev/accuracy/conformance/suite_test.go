@@ -62,12 +62,7 @@ func check(t *testing.T, model, version string, cases map[string]func(*probe), s
 		require.NoError(t, os.WriteFile(path, []byte(text), 0o644))
 		return
 	}
-	synctest.Test(t, func(t *testing.T) {
-		s, err := serve.Start(serve.Options{Model: model, Brokers: 1, Virtual: true, Set: append(set, model+".version="+version)})
-		require.NoError(t, err)
-		defer s.Discard()
-		run(t, s.Bootstrap(), func(address string) (net.Conn, error) { return s.DialContext(context.Background(), "tcp", address) })
-	})
+	withServedBroker(t, model, version, set, run)
 	recorded, reasons := read(t, path), read(t, "testdata/differences.txt")
 	require.Equal(t, slices.Sorted(maps.Keys(recorded)), slices.Sorted(maps.Keys(observed)), "the cases have changed: record them again")
 	same := 0
@@ -84,6 +79,16 @@ func check(t *testing.T, model, version string, cases map[string]func(*probe), s
 	require.NoError(t, err)
 	row := fmt.Sprintf(" %s | %d | %d | %d |", version, len(cases), len(recorded), same)
 	assert.True(t, strings.Contains(string(manual), row), "the table in README.md needs the row%s", row)
+}
+
+// withServedBroker calls run in virtual time, with the bootstrap address of a served cluster of one broker and its dialer.
+func withServedBroker(t *testing.T, model, version string, set []string, run func(*testing.T, string, func(string) (net.Conn, error))) {
+	synctest.Test(t, func(t *testing.T) {
+		s, err := serve.Start(serve.Options{Model: model, Brokers: 1, Virtual: true, Set: append(set, model+".version="+version)})
+		require.NoError(t, err)
+		defer s.Discard()
+		run(t, s.Bootstrap(), func(address string) (net.Conn, error) { return s.DialContext(context.Background(), "tcp", address) })
+	})
 }
 
 // read reads lines of the form "key = value".
