@@ -174,6 +174,10 @@ func (c *Runs) aim(server *serve.Server, calm *chaosRun) error {
 }
 
 // decide completes a run from the report of its session.
+//
+// A consumer that never returned and left messages unread fails the run, if it read them all in the run without faults. The
+// run is skipped instead if the command may have ended too early: a worker was killed, or the consumer stayed at least as
+// long as it took to read everything without faults. Other problems are only warnings.
 func (r *chaosRun) decide(server *serve.Server, f *result.File, baseline chaos.Baseline) {
 	report := f.Results[0]
 	r.done = true

@@ -25,6 +25,13 @@ const (
 )
 
 // Worker is a process of the application that runs beside the command. Faults that name it kill, stop or pause it.
+//
+// kill, client-crash and power-loss send SIGKILL to all its processes. stop sends SIGTERM, and SIGKILL after stopTimeout;
+// its connections work meanwhile. Network faults affect only its connections to the brokers. Package proctree says which
+// processes a signal reaches on each system.
+//
+// Work of less than a few milliseconds may finish before a signal arrives. On an overloaded machine, a fault with hold can
+// miss the worker's commit timer, and a lower --jobs helps.
 type Worker struct {
 	Name    string
 	Command string // for the shell

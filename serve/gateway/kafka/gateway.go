@@ -11,6 +11,19 @@
 //	account.go      what clients sent and received; history.go passes it to the checker
 //
 // Each client.id is a machine of the world. Record batches are stored as they were sent.
+//
+// In the report, a subscriber is a consumer group, from its request to join on, also for topics that are created later.
+//
+//   - A send starts at the record's timestamp, unless the producer uses event time: one of its timestamps lies in the
+//     future, or over a minute before it connected.
+//   - A retry is the same message if it has the same producer ID and sequence number. Without idempotence, it needs the
+//     same bytes, or the timestamps of a rejected batch.
+//   - A message is acknowledged by the broker's response or the commit; with acks=0, when it is sent.
+//   - A redelivery is a duplicate if the group had asked to commit past the record, directly or in a committed transaction.
+//
+// From Kafka 3.1, Fetch has the versions of the simulated release, with topic IDs. The group protocol of KIP-848 needs 4.0.
+// Adding partitions and reassignments need KRaft, which --kafka uses from 3.3. ACL requests get SECURITY_DISABLED. Unlike
+// in Kafka, the files of a deleted topic stay, and followers also serve Fetch before version 11.
 package kafka
 
 import (

@@ -15,6 +15,17 @@
 //
 // The simulated nodes speak AMQP's methods themselves, so a client talks to its node: what it may not do, how an error reads and
 // when a heartbeat comes is decided there. A message is stored with the properties that its client has encoded.
+//
+// In the report, a subscriber is all consumers of a queue. Direct replies are left out.
+//
+//   - A send starts at the publish, and a retry is always a new message.
+//   - A message is acknowledged by its confirm or commit; without confirms, when it is sent.
+//   - A delivery does not count if it is requeued, or if its channel is closed before the ack.
+//   - A redelivery is a duplicate if the first delivery was acknowledged, or its connection broke.
+//
+// Unlike in RabbitMQ, CC and BCC on the default exchange work only in the virtual host "/". A scenario's policies apply to
+// all virtual hosts, and server-named queues get the policies of "/". A definitions file does not set the version, names
+// the nodes n1, n2 and so on in ha-params, and may not have exchange types of plug-ins.
 package rabbitmq
 
 import (

@@ -18,6 +18,17 @@
 //	account.go       the history of sends; deliveries.go has that of consumers
 //
 // Bodies and properties are stored as they were sent, so compression and what an application adds pass through.
+//
+// In the report, a subscriber is a consumer group, and a/orders-0@12[key] is the message at offset 12 of queue 0 in the
+// broker group a, whose brokerName is broker-a.
+//
+//   - A send starts at the library's first attempt, and a retry is the same message if it has the same UNIQ_KEY.
+//   - A message is acknowledged by SEND_OK, or by any other status that the library returns.
+//   - A redelivery is a duplicate unless it is a retry, follows an offset reset, or the client had reported a lower offset.
+//     With POP, it is a duplicate if the message had been acked.
+//
+// Unlike in RocketMQ, the settings of groups, topic attributes and the key-value table survive the loss of a disk. Internal
+// topics are not listed, a group has only one retry queue, and updateBrokerConfig refuses settings that are not simulated.
 package rocketmq
 
 import (

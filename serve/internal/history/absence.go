@@ -10,6 +10,14 @@ import (
 
 // This file finds the clients that a fault stopped for good. A client that has finished its work does not return
 // either, so an interruption alone is not enough: the session must also show work that was left undone.
+//
+//   - A consumer's work is undone if a message was missed or has waited for more than a second, or if its producer never
+//     returned either.
+//   - A producer's work is undone if its last send failed, or if it was sending steadily and has not finished.
+//   - For a client that was neither yet, messages must wait in a topic or queue that never had a consumer. This adds no
+//     downtime.
+//
+// A dead thread whose library keeps running is not noticed, and neither is a client that stops polling with basic.get.
 
 // Absence is a client that a fault interrupted, and that never resumed its work.
 type Absence struct {

@@ -10,6 +10,14 @@ import (
 
 // This file applies the rule of interrupted clients to subscribers. Expiry, a length limit, a temporary queue and
 // auto.offset.reset are the application's choices, but what they take from a subscriber that a fault keeps away is not.
+//
+// No connection needs to break. It is enough that a fault such as cut or pause stalls the consumer's connection, or that
+// any fault targets a Kafka or RocketMQ consumer alone. Dead letters, reply_to queues and the names of --allow-loss are
+// exempt.
+//
+// If a fault removes a RabbitMQ queue, it misses what its bindings would have routed to it, also without a consumer and
+// through other exchanges. The bindings of a definitions file are not followed, nor is one from an exchange to an
+// auto-delete exchange.
 
 // Miss counts the acknowledged messages that a subscriber will never receive because of an interruption, for one reason.
 type Miss struct {
