@@ -36,7 +36,7 @@ func anchorsOf(t *testing.T, path string) (anchors []string) {
 
 func TestLinksOfTheManualLeadSomewhere(t *testing.T) {
 	var pages []string
-	for _, pattern := range []string{"*.md", "*/README.md", "cmd/dev/*/*/README.md", "docs/*.md", "docs/*/*.md"} {
+	for _, pattern := range []string{"*.md", "*/README.md", "fixtures/*/README.md", "cmd/dev/*/*/README.md", "docs/*.md", "docs/*/*.md"} {
 		found, err := filepath.Glob(repo.Path(pattern))
 		require.NoError(t, err)
 		pages = append(pages, found...)

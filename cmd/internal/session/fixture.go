@@ -21,7 +21,7 @@ import (
 // fixtureVersions are the versions that --fixture serves unless a setting or a scenario names another.
 var fixtureVersions = map[string]string{"kafka": "4.2", "rabbitmq": "4.2", "rocketmq": "5.5"}
 
-// fixture is the connection of 'serve --fixture' to the test framework that has started it. docs/guides/test-any-client.md describes
+// fixture is the connection of 'serve --fixture' to the test framework that has started it. fixtures/README.md describes
 // the protocol. The session ends with the framework's process, because its standard input does.
 type fixture struct {
 	requests  io.Reader
