@@ -1,4 +1,4 @@
-# Everyday tasks. CONTRIBUTING.md explains them.
+# Everyday tasks. CONTRIBUTING.md says which tools they need.
 PROFILE   := $(CURDIR)/cmd/mqsim/release.pgo
 PLATFORMS := linux/amd64 linux/arm64 darwin/amd64 darwin/arm64 windows/amd64
 DIST      := dist

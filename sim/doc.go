@@ -20,6 +20,30 @@
 // a digest. The digest is always on: two runs with one digest did the same things at the same
 // times in the same order.
 //
+// # Threads and cores
+//
+// A process has lanes, which stand for threads or locks. A lane runs one thing at a time, and a blocking disk call holds it.
+// A paused process keeps its sockets, and its events fire when it resumes.
+//
+// A [Thread] or [Pool] runs no callbacks. Work is booked on it, and the caller learns when that ends, so a request passes through several
+// threads for the price of one event. Handing work to an idle thread takes [WakeUp], and cpu.speed divides every cost. scheduler.go shares the cores.
+// A fraction in cpu.cores caps the threads' total time, as a container's limit does, and does not slow short work. Erlang's processes take turns
+// on one thread for each core ([Proc.UseCarriers]), and a Netty selector serves its connections in turn ([Thread.Interleave]).
+// The models keep their measured costs in wire/costs.go; their other costs.go files book them, and hold the assumed costs of rare requests.
+//
+// # Timers
+//
+// [Proc.Every] has a fixed rate, and makes up its missed ticks after a pause, as Java's scheduleAtFixedRate does. [Proc.Repeat] is a loop that sleeps.
+// The seed decides the phase of each periodic timer, and Every draws it at once. A timer with a real initial delay is declared by [Periodic], and
+// a deadline that a program keeps itself by [Phased]; both are drawn when the load begins. runner/phases_test.go finds a timer that is left out.
+// variation.go has what else differs between seeds.
+//
+// # Links and disks
+//
+// Connections take turns on the sender's NIC, the link between zones and the receiver's NIC (netflow.go). A bandwidth fault is a single queue in
+// front of the NIC. A host's disks share its page cache equally, less what a memory fault takes. All fsyncs that are issued during one commit of
+// the journal complete with the next, and each adds a quarter of disk.fsync, the time of its own bytes and one disk.randomAccess.
+//
 // # Randomness
 //
 // Every concern ("net", "disk/broker-1", ...) draws from a stream of its own ([NewRand]), so that

@@ -2,7 +2,7 @@
 // world, breaks it on a schedule, and reports what that did to availability and to acknowledged
 // messages. Its command line is cmd/internal/cli.
 //
-// Release builds and benchmarks use the profile release.pgo; CONTRIBUTING.md says how to renew it.
+// Release builds and benchmarks use the profile release.pgo; docs/internals/recipes.md says how to renew it.
 //
 // It may import only the command line, cmd/internal/cli.
 package main

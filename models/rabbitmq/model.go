@@ -7,6 +7,18 @@
 // This package joins them. It turns a resolved configuration into hosts and programs, brings a cluster
 // to the state that every run begins with, and answers questions about it from outside: where is the
 // master now, what would be served, what do the disks hold, what was promised.
+//
+// A node has these layers. The queue types do not know each other: each declares what it needs from the node in its Env, which
+// node/envs.go implements.
+//
+//   - node: boot, partitions, alarms, shutdown, an operator's commands
+//   - channel: connections, channels, confirms
+//   - classic: masters and mirrors, synchronisation, promotion
+//   - quorum: quorum queues; fifo is their state machine
+//   - stream: streams; osiris has their logs and elections
+//   - tables: queues, bindings and policies, in Mnesia or Khepri
+//   - ra: one member of a Raft group, with its log and failure detector
+//   - erlang: processes, mailboxes, monitors, connections between nodes
 package rabbitmq
 
 import (

@@ -1,4 +1,11 @@
 // Package page is the page of mqsim play: HTML, styles and standard modules, and the same as one text without a server.
+//
+// router.js shows what the address says. Every request that changes the screen goes through its load, which ends the one before and reports a failure.
+// lesson.js and exhibits.js draw a lesson, and sequence.js a result.Sequence. editing.js polls for changes of the user's files.
+// A static site keeps a learner's state in the browser (storage.js), and sends it to the engine with each answer.
+//
+// The front page (free*.js) shows the sequence of all messages of a small scenario. Each action runs it again, with permanent faults, for minutes more,
+// and the page stops at the last change. The engine knows an action only by its time, so after a switch free-aim.js finds its step in a run without it.
 package page
 
 import (

@@ -4,6 +4,10 @@
 // that text, so that a copy of it gives the same results to `mqsim run`. The server (server.go) and WebAssembly (wasm) speak the
 // same JSON.
 //
+// The static site stores the cards, a new learner's first question, the runs of the scenarios in small, and those of each lesson and its experiment.
+// It also stores the requests of the first task, which small/first-task.jsonl lists and TestFirstTaskIsStored renews with -update. Workers run wasm for
+// everything else. Files that this engine does not need have the constraint "!js", and GOOS=js GOARCH=wasm go build ./cmd/internal/play/wasm checks it.
+//
 // It may import exit, limits and the packages outside cmd, and needs no other command.
 package play
 
