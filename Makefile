@@ -26,6 +26,7 @@ generate-quick:
 # Also rewrites every golden file and generated page, by running all tests. Read the diff.
 generate: generate-quick
 	MQSIM_UPDATE=1 go test -timeout 40m ./...
+	go -C cmd/dev/accuracy/conformance test . -run TestPageOfRequests -update
 
 # After adding a release of Kafka to its profile: reads the names of the settings from each release's jars. It needs Maven and a JDK.
 kafka-settings:
