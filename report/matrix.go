@@ -10,7 +10,8 @@ import (
 )
 
 // This file arranges the cases of a scenario as a matrix. matrix_cells.go measures its cells, matrix_tables.go words them,
-// matrix_price.go does both for the last table, matrix_notes.go has what stands below the tables, and matrix_text.go prints it all.
+// matrix_price.go does both for the last table, matrix_names.go labels the rows, matrix_notes.go has what stands below the tables,
+// and matrix_text.go prints it all.
 
 // Matrix compares the systems of a scenario in its cases. Its texts have one language.
 type Matrix struct {
@@ -54,6 +55,9 @@ type MatrixRow struct {
 	Cells    []*MatrixCell `json:"cells"`
 	// Servers divides Machines into brokers and coordinators: "3+3".
 	Servers string `json:"servers,omitempty"`
+	// Broker and Label name the system in plain words. Only the built-in comparison has them.
+	Broker string `json:"broker,omitempty"`
+	Label  string `json:"label,omitempty"`
 }
 
 // MatrixCell has the details of one system in one case, from its worst seed.
@@ -79,6 +83,8 @@ type MatrixTable struct {
 // MatrixEntry is what a table says of a cell.
 type MatrixEntry struct {
 	Text string `json:"text"`
+	// Note has the figure of a case that has no column of its own: "large batches: 100k/s".
+	Note string `json:"note,omitempty"`
 	// Tone chooses the colour. It is empty, or else one of short, long, stuck and lost.
 	Tone string `json:"tone,omitempty"`
 	// Value is the seconds, the messages, the rate or the traffic, and Seed is the seed that gave it.
@@ -118,7 +124,7 @@ func isOneMatrix(list []*Matrix, all []*section) bool {
 func (t *table) composeMatrix(cases []*section) *Matrix {
 	parent := cases[0].Case
 	m := &Matrix{Name: parent.Of, Title: t.in(parent.Title), cases: cases}
-	if len(t.f.Set) == 0 && t.f.Vary == nil { // else it may no longer hold
+	if !t.hasChanges() { // else it may no longer hold
 		m.Lesson = t.in(parent.Lesson)
 	}
 
@@ -143,6 +149,7 @@ func (t *table) composeMatrix(cases []*section) *Matrix {
 	}
 
 	t.s = whole
+	t.labelRows(m)
 	t.addTables(m)
 	m.Setting, m.Findings, m.Command = t.describeSetting(m), t.listFindings(m), t.explainCell(m)
 	return m

@@ -26,7 +26,8 @@ func (t *table) addTables(m *Matrix) {
 		part := MatrixTable{Show: show, Entries: make([][]MatrixEntry, len(m.Rows))}
 		for k, column := range m.Columns {
 			loses := slices.ContainsFunc(m.listOutcomes(k), func(o *outcome) bool { return o.undelivered > 0 })
-			if selectTable(column.Show) == show || (show == result.ShowLoss && loses) {
+			hasColumn := selectTable(column.Show) == show && !m.isSecondRate(k)
+			if hasColumn || (show == result.ShowLoss && loses) {
 				part.Columns = append(part.Columns, k)
 			}
 		}
@@ -36,13 +37,26 @@ func (t *table) addTables(m *Matrix) {
 
 		for i, row := range m.outcomes {
 			for _, k := range part.Columns {
-				part.Entries[i] = append(part.Entries[i], t.wordEntry(row[k], show))
+				e := t.wordEntry(row[k], show)
+				if show == result.ShowRate && m.isSecondRate(k+1) && row[k+1] != nil {
+					e.Note = t.say(colon, m.Columns[k+1].Label, t.wordEntry(row[k+1], show).Text)
+				}
+				part.Entries[i] = append(part.Entries[i], e)
 			}
 		}
 
 		part.Question, part.Hint = t.askQuestion(m, part)
 		m.Tables, m.Legend = append(m.Tables, part), append(m.Legend, t.join(brackets, part.Question, part.Hint))
 	}
+}
+
+// isSecondRate reports whether a case measures a rate again, for one of the systems of the case before it. Its column would be
+// nearly empty, so its figure goes into that system's cell.
+func (m *Matrix) isSecondRate(k int) bool {
+	if k == 0 || k == len(m.Columns) || m.Columns[k].Show != result.ShowRate || m.Columns[k-1].Show != result.ShowRate {
+		return false
+	}
+	return len(m.listOutcomes(k)) == 1 && len(m.listOutcomes(k-1)) > 1
 }
 
 func (t *table) askQuestion(m *Matrix, part MatrixTable) (question, hint string) {

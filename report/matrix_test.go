@@ -202,6 +202,34 @@ cases:
 	require.Regexp(t, ` 1\.\dx `, string(render(t, "table", f, Options{ASCII: true})))
 }
 
+func TestASecondRateOfOneSystemJoinsItsCell(t *testing.T) {
+	f := runCases(t, `name: comparison
+duration: 2s
+workload: {producerRate: 100}
+systems: {rabbitmq-classic: {model: rabbitmq}, rabbitmq-quorum: {like: rabbitmq-classic}}
+cases:
+  slow: {show: rate}
+  fast: {show: rate, only: [rabbitmq-quorum], workload: {producerRate: 900}}
+`, 0)
+	require.Regexp(t, ` slow rabbitmq-classic 100/s rabbitmq-quorum 100/s fast: 900/s `, oneLine(render(t, "table", f, Options{})))
+	require.Contains(t, string(render(t, "markdown", f, Options{})), "100/s (fast: 900/s)")
+	require.Contains(t, string(render(t, "html", f, Options{})), "100/s<small>fast: 900/s</small>")
+
+	t.Run("only the unchanged built-in comparison has labels", func(t *testing.T) {
+		f.Scenarios[0].Library = true
+		require.Regexp(t, ` slow --systems RabbitMQ classic queue 100/s rabbitmq-classic quorum queue `, oneLine(render(t, "table", f, Options{})))
+
+		f.Set = []string{"rabbitmq-classic.queue.x-queue-type=quorum"}
+		require.NotContains(t, string(render(t, "table", f, Options{})), "classic queue")
+	})
+}
+
+func TestAShortChineseLabelIsNotBroken(t *testing.T) {
+	for label, want := range map[string]string{"延迟": "延迟", "吞吐量": "吞吐量", "全部断电": "全部\n断电"} {
+		require.Equal(t, want, breakLabel(label))
+	}
+}
+
 func TestATopRateHasOneDigitOrIs15(t *testing.T) {
 	for rate, want := range map[int64]int64{7: 7, 124: 100, 131: 150, 179: 150, 180: 200, 245_000: 200_000, 96_000: 100_000} {
 		require.Equal(t, result.Int(want), roundTopRate(result.Int(rate)), rate)

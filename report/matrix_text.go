@@ -13,31 +13,60 @@ import (
 
 const labelCauses i18n.Msg = "Causes:"
 
-// arrangeTable returns the columns of a table, after one with the systems. A narrow one breaks its labels.
+// arrangeTable returns the columns of a table, after one with the systems. A narrow one breaks its labels and entries.
 func (t *table) arrangeTable(m *Matrix, index int, narrow bool) []measure {
-	part := m.Tables[index]
+	part, labelled := m.Tables[index], m.Rows[0].Label != ""
 	var names measure
+	systems := measure{column: column{Title: "--systems"}}
 	for _, row := range m.Rows {
-		names.cells = append(names.cells, cell{unbroken(row.System), strong})
+		names.cells = append(names.cells, cell{unbroken(row.Name()), strong})
+		systems.cells = append(systems.cells, cell{unbroken(row.System), faint})
 	}
 
-	all, paints := []measure{names}, map[string]paint{toneStuck: bad, toneLost: bad}
-	for j, k := range part.Columns {
-		own := measure{column: column{Title: m.Columns[k].Label, Right: true}}
-		if narrow {
-			own.Title = breakLabel(own.Title)
-		}
-
-		for _, entries := range part.Entries {
-			text := entries[j].Text
-			if narrow {
-				text = t.breakEntry(text)
-			}
-			own.cells = append(own.cells, cell{keepUnits(text), paints[entries[j].Tone]})
-		}
-		all = append(all, own)
+	all := []measure{names}
+	for j := range part.Columns {
+		all = append(all, t.arrangeColumn(m, part, j, narrow))
+	}
+	if labelled && index == len(m.Tables)-1 { // the notes below it, and commands, use these names
+		all = append(all, systems)
+	}
+	if labelled && narrow {
+		groupByBroker(all, m.Rows)
 	}
 	return all
+}
+
+func (t *table) arrangeColumn(m *Matrix, part MatrixTable, j int, narrow bool) measure {
+	own := measure{column: column{Title: m.Columns[part.Columns[j]].Label, Right: true}}
+	if narrow {
+		own.Title = breakLabel(own.Title)
+	}
+
+	paints := map[string]paint{toneStuck: bad, toneLost: bad}
+	for _, entries := range part.Entries {
+		e := entries[j]
+		text := t.join(brackets, e.Text, e.Note)
+		if narrow {
+			text = strings.TrimSpace(t.breakEntry(e.Text) + "\n" + unbroken(e.Note))
+		}
+		own.cells = append(own.cells, cell{keepUnits(text), paints[e.Tone]})
+	}
+	return own
+}
+
+// groupByBroker moves the broker from the name of each row to a line above its rows, so that a table fits 80 columns.
+func groupByBroker(all []measure, rows []MatrixRow) {
+	for i, row := range slices.Backward(rows) {
+		all[0].cells[i] = cell{text: unbroken(" " + row.Label)}
+		if i > 0 && rows[i-1].Broker == row.Broker {
+			continue
+		}
+
+		for j := range all {
+			all[j].cells = slices.Insert(all[j].cells, i, cell{})
+		}
+		all[0].cells[i] = cell{row.Broker, strong}
+	}
 }
 
 // breakEntry gives the words that end a downtime a line of their own.
@@ -50,10 +79,12 @@ func (t *table) breakEntry(text string) string {
 	return text
 }
 
-// breakLabel breaks a label at the blank or hyphen that makes it narrowest. Chinese has neither, and breaks in the middle.
+// breakLabel breaks a label at the blank or hyphen that makes it narrowest. Chinese has neither, and breaks in the middle, unless it is one short word.
 func breakLabel(label string) string {
+	const shortestBroken = 4
 	best, least := label, layout.Columns(label)
-	wide := least > len([]rune(label)) && !strings.Contains(label, " ")
+	characters := len([]rune(label))
+	wide := least > characters && characters >= shortestBroken && !strings.Contains(label, " ")
 	for i := range label {
 		first, second := strings.TrimSpace(label[:i]), label[i:]
 		if width := max(layout.Columns(first), layout.Columns(second)); i > 0 && width <= least && (wide || label[i-1] == ' ' || label[i-1] == '-') {

@@ -4,8 +4,8 @@ title:
   en: "Which of ten setups survives which failure, and are the fastest ones safe?"
   zh: "十种部署方式，各能承受哪些故障，最快的是否可靠？"
 lesson:
-  en: "Most waits are default timeouts, which you can shorten. Sustainable throughput (max msg/s) is for one master or cluster, with default batching."
-  zh: "大多数中断时长取决于默认超时，可以调短。可持续吞吐量按单个 master 或单个集群计，批量参数取默认值。"
+  en: "Most waits are default timeouts, which you can shorten. Throughput is what one master or cluster sustains."
+  zh: "大多数中断时长取决于默认超时，可以调短。吞吐量是单个 master 或单个集群可持续的速率。"
 teaches: [M10, K02, R03, R04]
 seeAlso: failover
 hardware: cloud-ssd
@@ -330,9 +330,9 @@ cases:
       rocketmq-sync-2m2s: *safe
       rabbitmq-quorum: *safe
 
-  # The next three cases tell what safety costs. docs/comparison.md has such figures from real brokers.
+  # The next four cases tell what safety costs. docs/reference/cells.md has such figures from real brokers.
   send:
-    label: {en: "one send", zh: "单次发送"}
+    label: {en: "latency", zh: "延迟"}
     title: {en: "the median time of a send, with one message in flight", zh: "只有一条消息在途时，单次发送耗时的中位数"}
     show: latency
     maxOtherSeeds: 0
@@ -362,6 +362,7 @@ cases:
       rabbitmq-quorum: *send-rabbitmq
 
   traffic:
+    onRequest: true
     label: {en: "traffic", zh: "网络流量"}
     title: {en: "the bytes that servers send for each byte produced, at 600 messages/s", zh: "每秒 600 条时，每生产 1 字节，服务器发出的字节数"}
     show: traffic
@@ -385,7 +386,7 @@ cases:
 
   # There are enough producers and messages in flight for the servers to be the limit; more only fill queues.
   top:
-    label: {en: "max msg/s", zh: "可持续吞吐量"}
+    label: {en: "throughput", zh: "吞吐量"}
     title:
       en: "the most messages for one master or cluster, one for each call, with default batching"
       zh: "单个 master 或单个集群的可持续吞吐量，逐条发送，批量参数取默认值"
@@ -430,6 +431,24 @@ cases:
           because: {en: "all three nodes handle every message", zh: "每条消息都要由三个节点处理"}
       rabbitmq-quorum: *rate-rabbitmq
 
+  # The case `rate`, for the one setup whose throughput it changes more than fivefold. The summary table adds it to that cell of `top`.
+  batched:
+    label: {en: "large batches", zh: "加大批量"}
+    title: {en: "the most messages of 1 KiB, in batches of up to 1 MiB", zh: "1 KiB 消息的可持续吞吐量，每批最大 1 MiB"}
+    only: [kafka-fsync]
+    show: rate
+    maxOtherSeeds: 0
+    duration: 500ms
+    warmup: 200ms
+    drain: {quiet: 2s}
+    streams: [{name: orders, partitions: 12, producers: [{count: 6, rate: max}], consumers: [{count: 6}]}]
+    # The batches of Confluent's benchmark (https://github.com/confluentinc/openmessaging-benchmark).
+    models: {kafka: &large-batches {producer: {batch.size: 1048576, linger.ms: 10, maxInFlight: 4000}}}
+    expect:
+      kafka-fsync:
+        - check: sustainable_throughput > 25000
+          because: {en: "one fsync covers a large batch", zh: "一次 fsync 覆盖一个大批次"}
+
   # The other cases run on request. These two measure whole setups for 0.3 s, so their rates have not settled.
   unbatched:
     onRequest: true
@@ -460,8 +479,7 @@ cases:
     drain: {quiet: 2s}
     streams: [{name: orders, partitions: 12, producers: [{count: 6, rate: max}], consumers: [{count: 6}]}]
     models:
-      # The batches of Confluent's benchmark (https://github.com/confluentinc/openmessaging-benchmark).
-      kafka: {producer: {batch.size: 1048576, linger.ms: 10, maxInFlight: 4000}}
+      kafka: *large-batches
       # Batches, as RocketMQ's benchmark/BatchProducer.java sends them. DLedger gains nothing from them: each message is an entry
       # (DLedgerServer.handleAppend), which is pushed alone (enableBatchPush=false).
       rocketmq: {producer: {batchSize: 32, maxInFlight: 2000}}

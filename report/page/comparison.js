@@ -6,11 +6,10 @@ import {linkOf} from './edits.js';
 import {findQuestion, drawReply, linkQuestion} from './question.js';
 
 /** @typedef {{name: string, scenario: string, label: string, title: string, show: string}} MatrixColumn */
-/** @typedef {{system: string, cells: {range: string, causes?: string[]}[]}} MatrixRow */
-/** @typedef {{text: string, tone?: string, seed: number}} MatrixEntry */
+/** @typedef {{system: string, label: string, cells: {range: string, causes?: string[]}[]}} MatrixRow */
+/** @typedef {{text: string, note?: string, tone?: string, seed: number}} MatrixEntry */
 /** @typedef {{show: string, question: string, hint?: string, columns: number[], entries: MatrixEntry[][]}} MatrixTable */
-/** @typedef {{title: string, setting: string[], columns: MatrixColumn[], rows: MatrixRow[], tables: MatrixTable[], findings: string[], lesson: string,
- * labels: Record<string, string>}} Matrix */
+/** @typedef {{title: string, setting: string[], columns: MatrixColumn[], rows: MatrixRow[], tables: MatrixTable[], findings: string[], lesson: string}} Matrix */
 
 /** @type {Record<string, number[]>} by how many rows and columns a key moves */
 const MATRIX_MOVES = {ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1]};
@@ -68,6 +67,7 @@ const offerReport = (column, system) => [
  */
 function drawCell(entry, column, system, details, panel) {
   const el = make('button', {}, entry.text);
+  if (entry.note) el.append(make('small', {textContent: entry.note}));
   el.dataset.tone = entry.tone || '';
   el.dataset.cell = `${column.name}/${system}`;
 
@@ -116,15 +116,15 @@ function moveInMatrix(e) {
  * @param {MatrixTable} table
  * @param {HTMLElement} panel
  */
-function drawMatrixTable({columns, rows, labels}, table, panel) {
+function drawMatrixTable({columns, rows}, table, panel) {
   const head = make('tr', {}, make('td', {}), ...table.columns.map(k => make('th', {scope: 'col', textContent: columns[k].label})));
 
-  const lines = rows.map(({system, cells}, i) => {
+  const lines = rows.map(({system, label, cells}, i) => {
     const entries = table.columns.map((k, j) => {
       const details = explainCell(columns[k], cells[k]);
       return make('td', {}, drawCell(table.entries[i][j], columns[k], system, details, panel));
     });
-    return make('tr', {}, make('th', {scope: 'row'}, labels[system], make('small', {textContent: system})), ...entries);
+    return make('tr', {}, make('th', {scope: 'row'}, label, make('small', {textContent: system})), ...entries);
   });
 
   const caption = make('caption', {}, table.question, make('small', {textContent: table.hint || ''}));
@@ -149,7 +149,7 @@ function drawComparison(matrix) {
     make('div', {className: 'matrix'}, make('div', {onkeydown: moveInMatrix}, ...tables), panel),
     ...matrix.findings.map(textContent => make('p', {textContent})),
     make('p', {className: 'notation', textContent: [...matrix.setting, matrix.lesson].join(' ')}),
-    offerCommand('mqsim run comparison comparison.split'),
+    offerCommand('mqsim run comparison comparison.split comparison.traffic'),
   ];
 }
 

@@ -31,8 +31,8 @@ func TestShownComparisonInTheDocs(t *testing.T) {
 		}
 		requireShown(t, repo.Path("README"+suffix+".md"), regexp.MustCompile(`<img [^>]*alt="([^"]*)"`), s.describe())
 
-		_, matrix, _ := strings.Cut(comparisonRun.print(t, "run", "comparison", "-f", "markdown", "--lang", lang), "\n\n") // the page has its own title
-		requireShown(t, manualPage("comparison.md", lang), section("matrix"), labelRows(matrix, lang))
+		_, matrix, _ := strings.Cut(runFirstCommand(t).print(t, "run", "comparison", "-f", "markdown", "--lang", lang), "\n\n") // the page has its own title
+		requireShown(t, manualPage("comparison.md", lang), section("matrix"), matrix)
 	}
 
 	score := readRealCells(t).Score.En
@@ -42,25 +42,21 @@ func TestShownComparisonInTheDocs(t *testing.T) {
 	require.Contains(t, read(repo.Path("README.zh-CN.md")), fmt.Sprintf("%s 项预测有 %s 项", figures[2], figures[1]))
 
 	m := composeComparison(t, "en")
-	requireShown(t, repo.Path("docs/reference/cells.md"), section("cells"), labelRows(listSettings(comparisonRun.file, m)+listCells(t, m), "en"))
+	requireShown(t, repo.Path("docs/reference/cells.md"), section("cells"), listSettings(comparisonRun.file, m)+listCells(t, m))
 }
 
-// labelRows puts the picture's name of each setup before the ID with which its row begins.
-func labelRows(page, lang string) string {
-	for system, label := range setupLabels {
-		page = regexp.MustCompile(`(?m)^\| `+system+` +\|`).ReplaceAllString(page, fmt.Sprintf("| **%s**<br>`%s` |", label.In(lang), system))
-	}
-	return page
+func nameRow(row report.MatrixRow) string {
+	return fmt.Sprintf("**%s**<br>`%s`", row.Label, row.System)
 }
 
 func listSettings(f *result.File, m *report.Matrix) string {
 	text := "## The setups\n\n| setup | settings |\n|---|---|\n"
-	for _, r := range f.Results[:len(m.Rows)] { // those of the first case
+	for i, r := range f.Results[:len(m.Rows)] { // those of the first case
 		var settings []string
 		for _, name := range slices.Sorted(maps.Keys(r.Config.Set)) {
 			settings = append(settings, layout.Code(name+"="+r.Config.Set[name]))
 		}
-		text += fmt.Sprintf("| %s | %s |\n", r.System, strings.Join(settings, ", "))
+		text += fmt.Sprintf("| %s | %s |\n", nameRow(m.Rows[i]), strings.Join(settings, ", "))
 	}
 	return text
 }
@@ -74,7 +70,7 @@ func listCells(t *testing.T, m *report.Matrix) string {
 		for _, row := range m.Rows {
 			if c := row.Cells[k]; c != nil {
 				causes := strings.ReplaceAll(layout.Escape(strings.Join(c.Causes, "\n")), "\n", "<br>")
-				text += fmt.Sprintf("| %s | %s | %s | %s |\n", row.System, c.Range, measured.describe(t, column.Name, row.System, "en"), causes)
+				text += fmt.Sprintf("| %s | %s | %s | %s |\n", nameRow(row), c.Range, measured.describe(t, column.Name, row.System, "en"), causes)
 			}
 		}
 	}

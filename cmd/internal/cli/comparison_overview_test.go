@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"html"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -13,118 +14,128 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/cmd/internal/verify"
-	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file reduces the comparison to what its picture says, and checks that nothing which it omits contradicts that.
+// This file checks that the picture says what the first command prints, and that nothing which both omit contradicts that.
 
-// setupLabels are the plain names of the setups in the picture, the manual and the page.
-var setupLabels = map[string]i18n.Text{
-	"kafka-acks-1":       {En: "acks=1"},
-	"kafka-acks-all":     {En: "acks=all"},
-	"kafka-fsync":        {En: "acks=all + fsync"},
-	"rocketmq-async":     {En: "async master + slave", Zh: "一主一从，异步"},
-	"rocketmq-sync-2m2s": {En: "2 masters, sync + fsync", Zh: "双主，同步复制 + 刷盘"},
-	"rocketmq-dledger":   {En: "DLedger"},
-	"rocketmq-failover":  {En: "controller + fsync", Zh: "Controller + 同步刷盘"},
-	"rabbitmq-classic":   {En: "classic queue", Zh: "经典队列"},
-	"rabbitmq-mirrored":  {En: "mirrored queue (3.13)", Zh: "镜像队列（3.13）"},
-	"rabbitmq-quorum":    {En: "quorum queue", Zh: "仲裁队列"},
+// runFirstCommand returns an engine that has the results of `mqsim run comparison`: those of comparisonRun, without the cases on request.
+func runFirstCommand(t *testing.T) *oneRun {
+	runComparison(t)
+	f := *comparisonRun.file
+	onRequest := f.Scenarios[0].OnRequest
+	f.Scenarios = slices.DeleteFunc(slices.Clone(f.Scenarios), func(s result.Scenario) bool { return slices.Contains(onRequest, s.Name) })
+	f.Results = slices.DeleteFunc(slices.Clone(f.Results), func(r *result.Result) bool { return slices.Contains(onRequest, r.Scenario) })
+	return &oneRun{file: &f}
 }
-
-var brokerNames = map[string]string{"kafka": "Kafka", "rocketmq": "RocketMQ", "rabbitmq": "RabbitMQ"}
 
 // overview is the content of the picture, in one language.
 type overview struct {
+	*report.Matrix
 	lang string
-	// labels are those of the cases, by name.
-	labels map[string]string
-	rows   []overviewRow
-	// batchedRate is that of kafka-fsync in large batches, without which a reader takes its top rate for a limit of Kafka.
-	batchedRate string
-}
-
-type overviewRow struct {
-	system, broker, label string
-	losses                []loss
-	// waits is nil for a setup that waits for its server.
-	waits     []result.Number
-	send, top report.MatrixEntry
-}
-
-// loss says whether acknowledged messages failed to arrive on any seed, and in any real run.
-type loss struct{ simulated, measured bool }
-
-func (r overviewRow) isSafe() bool {
-	return !slices.ContainsFunc(r.losses, func(l loss) bool { return l.simulated })
 }
 
 func summarizeComparison(t *testing.T, lang string) overview {
-	m := composeComparison(t, lang)
-	s := overview{lang: lang, labels: map[string]string{}}
-	for _, c := range m.Columns {
-		s.labels[c.Name] = c.Label
-	}
+	return overview{report.Matrices(runFirstCommand(t).file, lang)[0], lang}
+}
 
+func (s overview) findTable(show result.Show) report.MatrixTable {
+	return s.Tables[slices.IndexFunc(s.Tables, func(x report.MatrixTable) bool { return x.Show == show })]
+}
+
+func (s overview) isSafe(row int) bool {
+	return !slices.ContainsFunc(s.findTable(result.ShowLoss).Entries[row], func(e report.MatrixEntry) bool { return e.Value > 0 })
+}
+
+// nameBroker returns the broker of a row with the version of its first setup: "Kafka 4.4".
+func (s overview) nameBroker(row int) string {
+	first := slices.IndexFunc(s.Rows, func(r report.MatrixRow) bool { return r.Broker == s.Rows[row].Broker })
+	version := comparisonRun.file.Results[first].Config.Set["version"]
+	return s.Rows[row].Broker + " " + version[:strings.LastIndex(version, ".")]
+}
+
+func (s overview) say(key string, args ...any) string {
+	return fmt.Sprintf(pictureWords[key].In(s.lang), args...)
+}
+
+func (s overview) listSafe() (names []string) {
+	for i, row := range s.Rows {
+		if s.isSafe(i) {
+			names = append(names, s.nameBroker(i)+" "+row.Label)
+		}
+	}
+	return names
+}
+
+func (s overview) wordHeadline() string { return s.say("headline", len(s.listSafe()), len(s.Rows)) }
+
+// describe returns the text alternative of the picture.
+func (s overview) describe() string {
+	return html.EscapeString(s.say("alternative", s.wordHeadline(), strings.Join(s.listSafe(), s.say("separator"))))
+}
+
+// readTables returns the cells of each Markdown table of a page, beginning with the row of its titles.
+func readTables(page string) (tables [][][]string) {
+	for _, table := range regexp.MustCompile(`(?m)(^\|.*\n)+`).FindAllString(page, -1) {
+		var rows [][]string
+		for line := range strings.Lines(table) {
+			rows = append(rows, regexp.MustCompile(` *\| *`).Split(strings.TrimSpace(line), -1)[1:])
+		}
+		tables = append(tables, slices.Delete(rows, 1, 2))
+	}
+	return tables
+}
+
+// The stored picture has every row, column and cell that the command prints. It says "lost" for a number of messages, and of two
+// downtimes it has that of the last client.
+func TestThePictureShowsWhatTheFirstCommandPrints(t *testing.T) {
+	testflag.Long(t)
+	for lang, suffix := range map[string]string{"en": "", "zh": ".zh-CN"} {
+		tables := readTables(runFirstCommand(t).print(t, "run", "comparison", "-f", "markdown", "--lang", lang))
+		require.Len(t, tables, 3)
+		waits, losses, prices := tables[0], tables[1], tables[2]
+
+		var drawn string
+		for _, text := range regexp.MustCompile(`>([^<]*)</text>`).FindAllStringSubmatch(read(repo.Path("docs/images/comparison.light"+suffix+".svg")), -1) {
+			drawn += html.UnescapeString(text[1])
+		}
+		plain := strings.NewReplacer(" ", "", "(", "", ")", "", "（", "", "）", "").Replace
+
+		for _, table := range tables {
+			require.Contains(t, plain(drawn), plain(strings.TrimSuffix(strings.Join(table[0], ""), "--systems")))
+		}
+		for i := 1; i < len(waits); i++ {
+			_, want, _ := strings.Cut(waits[i][0], " ") // the broker stands above its rows
+			for _, count := range losses[i][1 : len(losses[i])-1] {
+				want += pictureWords[map[bool]string{true: "kept", false: "lost"}[count == "0"]].In(lang)
+			}
+
+			var last string
+			for _, both := range waits[i][1:] {
+				wait := regexp.MustCompile(`.* / `).ReplaceAllString(both, "")
+				if wait != last || strings.ContainsAny(wait, "0123456789") { // equal words share a cell
+					want += wait
+				}
+				last = wait
+			}
+			require.Contains(t, plain(drawn), plain(want+prices[i][1]+prices[i][2]))
+		}
+	}
+}
+
+func TestACellHasBothRatesIfLargeBatchesChangeItFivefold(t *testing.T) {
+	testflag.Campaign(t)
 	var batched oneRun
-	batched.print(t, "run", "comparison.rate", "comparison.send", "--systems", "kafka-fsync") // a matrix needs two cases
-	s.batchedRate = report.Matrices(batched.file, lang)[0].Tables[0].Entries[0][0].Text
+	batched.print(t, "run", "comparison.rate", "--set", "rocketmq-sync-2m2s.brokerGroups=1") // the column is for one master
 
-	var safe []overviewRow // they come last among the rows of their broker
-	for i := range m.Rows {
-		row, r := summarizeRow(t, m, i), comparisonRun.file.Results[i]
-		row.broker, row.label = nameBroker(r.Model), setupLabels[row.system].In(lang)
-		if row.isSafe() {
-			safe = append(safe, row)
-		} else {
-			s.rows = append(s.rows, row)
-		}
-
-		if i+1 == len(m.Rows) || comparisonRun.file.Results[i+1].Model != r.Model {
-			s.rows, safe = append(s.rows, safe...), nil
-		}
+	for i, entries := range summarizeComparison(t, "en").findTable(result.ShowRate).Entries {
+		e, r := entries[len(entries)-1], batched.file.Results[i]
+		rate := r.Metrics["sustainable_throughput"]
+		assert.Equal(t, rate > 5*e.Value || e.Value > 5*rate, e.Note != "", "%s: %s against %s", r.System, rate, e.Value)
 	}
-	return s
-}
-
-// nameBroker returns its name and the version of its first setup: "Kafka 4.4".
-func nameBroker(model string) string {
-	results := comparisonRun.file.Results
-	version := results[slices.IndexFunc(results, func(r *result.Result) bool { return r.Model == model })].Config.Set["version"]
-	return brokerNames[model] + " " + version[:strings.LastIndex(version, ".")]
-}
-
-func summarizeRow(t *testing.T, m *report.Matrix, i int) overviewRow {
-	find := func(show result.Show, name string) report.MatrixEntry {
-		table := m.Tables[slices.IndexFunc(m.Tables, func(x report.MatrixTable) bool { return x.Show == show })]
-		return table.Entries[i][slices.IndexFunc(table.Columns, func(k int) bool { return m.Columns[k].Name == name })]
-	}
-	row := overviewRow{system: m.Rows[i].System, send: find(result.ShowRate, "send"), top: find(result.ShowRate, "top")}
-
-	for _, column := range lossBlock.columns {
-		cases := []string{column}
-		if column == "isolated" { // what a setup loses depends on when the partition ends
-			cases = append(cases, "split")
-		}
-
-		var l loss
-		for _, name := range cases {
-			l.simulated = l.simulated || find(result.ShowLoss, name).Value > 0
-			l.measured = l.measured || lostOnRealBrokers(t, name, row.system)
-		}
-		row.losses = append(row.losses, l)
-	}
-
-	for _, name := range waitBlock.columns {
-		if e := find(result.ShowDowntime, name); e.Tone != "stuck" {
-			row.waits = append(row.waits, e.Value)
-		}
-	}
-	require.Contains(t, []int{0, len(waitBlock.columns)}, len(row.waits), "%s: one cell says that it has no failover", row.system)
-	return row
 }
 
 // lostOnRealBrokers reads the runs behind the comparison's score, and that of a similar scenario.
@@ -151,58 +162,46 @@ func countRealLosses(t *testing.T, pattern string) (n int64) {
 	return n
 }
 
-func (s overview) say(key string, args ...any) string {
-	return fmt.Sprintf(pictureWords[key].In(s.lang), args...)
-}
-
-func (s overview) listSafe() (names []string) {
-	for _, row := range s.rows {
-		if row.isSafe() {
-			names = append(names, row.broker+" "+row.label)
-		}
-	}
-	return names
-}
-
-func (s overview) wordHeadline() string { return s.say("headline", len(s.listSafe()), len(s.rows)) }
-
-// describe returns the text alternative of the picture.
-func (s overview) describe() string {
-	return html.EscapeString(s.say("alternative", s.wordHeadline(), strings.Join(s.listSafe(), s.say("separator"))))
-}
-
 func TestThePictureCallsNoLosingSetupSafe(t *testing.T) {
 	testflag.Long(t)
 	s := summarizeComparison(t, "en")
 	var onRequest oneRun
 	onRequest.print(t, "run", "comparison.freeze", "comparison.replica", "--seeds", "1..5", "--advice", "off")
 
-	for _, row := range slices.DeleteFunc(s.rows, func(r overviewRow) bool { return !r.isSafe() }) {
+	for i, row := range s.Rows {
+		if !s.isSafe(i) {
+			continue
+		}
+
 		for _, m := range []*report.Matrix{composeComparison(t, "en"), report.Matrices(onRequest.file, "en")[0]} {
-			assert.Regexp(t, `^Lost nothing in these runs: .*\b`+row.system+`(,|$)`, m.Findings[0])
+			assert.Regexp(t, `^Lost nothing in these runs: .*\b`+row.System+`(,|$)`, m.Findings[0])
 		}
 
 		for _, name := range shownFailures {
-			assert.False(t, lostOnRealBrokers(t, name, row.system), "%s/%s", name, row.system)
+			assert.False(t, lostOnRealBrokers(t, name, row.System), "%s/%s", name, row.System)
 
-			isRareSkip := name == "dead" && row.system == "rocketmq-sync-2m2s" // docs/comparison.md states it
-			further := fmt.Sprint(readWorse(t)["comparison."+name+"/"+row.system])
-			assert.Equal(t, isRareSkip, strings.Contains(further, "lost or skipped"), "%s/%s: %s", name, row.system, further)
+			isRareSkip := name == "dead" && row.System == "rocketmq-sync-2m2s" // docs/comparison.md states it
+			further := fmt.Sprint(readWorse(t)["comparison."+name+"/"+row.System])
+			assert.Equal(t, isRareSkip, strings.Contains(further, "lost or skipped"), "%s/%s: %s", name, row.System, further)
 		}
 	}
 }
 
 func TestThePictureAgreesWithRealBrokers(t *testing.T) {
 	testflag.Long(t)
-	var outlined []string
-	for _, row := range summarizeComparison(t, "en").rows {
-		for j, l := range row.losses {
-			cell := lossBlock.columns[j] + "/" + row.system
-			assert.False(t, l.measured && !l.simulated, "%s says kept", cell)
-			if l.simulated && !l.measured {
-				outlined = append(outlined, cell)
+	s := summarizeComparison(t, "en")
+	losses := s.findTable(result.ShowLoss)
+
+	var onlySimulated []string
+	for i, row := range s.Rows {
+		for j, k := range losses.Columns {
+			cell := s.Columns[k].Name + "/" + row.System
+			simulated, measured := losses.Entries[i][j].Value > 0, lostOnRealBrokers(t, s.Columns[k].Name, row.System)
+			assert.False(t, measured && !simulated, "%s says kept", cell)
+			if simulated && !measured {
+				onlySimulated = append(onlySimulated, cell)
 			}
 		}
 	}
-	require.Equal(t, []string{"blackout/rocketmq-dledger", "blackout/rocketmq-failover"}, outlined, "docs/comparison.md names them")
+	require.Equal(t, []string{"blackout/rocketmq-dledger", "blackout/rocketmq-failover"}, onlySimulated, "docs/comparison.md names them")
 }

@@ -12,10 +12,11 @@ import (
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/internal/testutil/repo"
+	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file draws the picture that leads the READMEs. comparison_overview_test.go decides what it says.
+// This file draws the picture that leads the READMEs. comparison_overview_test.go checks what it says.
 
 // palettes have GitHub's colours for the page and its text, those of the cells, and the red that marks a failing row of a report.
 var palettes = map[string]map[string]string{
@@ -26,82 +27,85 @@ var palettes = map[string]map[string]string{
 }
 
 var pictureWords = map[string]i18n.Text{
-	"headline":    {En: "%d of %d setups kept every message in these failures", Zh: "这些故障下，%[2]d 种部署只有 %[1]d 种没有丢消息"},
+	"headline":    {En: "%d of %d setups kept every message in these simulated failures", Zh: "模拟这些故障，%[2]d 种部署只有 %[1]d 种没有丢消息"},
 	"alternative": {En: "%s: %s. The link leads to all figures as text.", Zh: "%s：%s。点击可查看文字版的全部数据。"},
 	"separator":   {En: "; ", Zh: "；"},
-	"losses":      {En: "Acknowledged messages", Zh: "已确认的消息"},
-	"waits":       {En: "Longest wait", Zh: "最长等待"},
-	"prices":      {En: "Estimated price", Zh: "代价（估算）"},
+	"loss":        {En: "Acknowledged messages", Zh: "已确认的消息"},
+	"downtime":    {En: "Longest downtime (default timeouts)", Zh: "最长中断（默认超时）"},
+	"rate":        {En: "Estimates for 1 KiB", Zh: "估算值（1 KiB 消息）"},
 	"kept":        {En: "kept", Zh: "未丢"},
 	"lost":        {En: "lost", Zh: "丢失"},
-	"stuck":       {En: "no failover", Zh: "不会切换"},
-	"seconds":     {En: "%s s", Zh: "%s 秒"},
-	"notes": {
-		En: "Simulated with default timeouts. A wait is that of the worst-hit client.\n" +
-			"*A race of milliseconds, which real brokers did not hit.\n" +
-			"Rates: 1 KiB messages, per RocketMQ master. Large batches raise several (Kafka + fsync: %s).",
-		Zh: "模拟结果，超时取默认值。等待时间取受影响最久的客户端。\n" +
-			"带 * 的丢失是毫秒级的竞态，在真实 broker 上未触发。\n" +
-			"吞吐量按 1 KiB 消息、单个 RocketMQ master 计；大批量可提高多项（Kafka + fsync：%s）。",
-	},
 }
 
-// The layout, in pixels. A phone shows the picture about 358 px wide, and so its smallest text with 8 px.
+// The layout, in pixels. GitHub shows a README about 830 px wide on a laptop, and so the picture at nearly its own size.
 const (
-	pictureWidth = 660
-	smallText    = 15
+	pictureWidth = 892
+	smallText    = 13
+	labelText    = 14
+	normalText   = 15
 	largeText    = 16
 	headHeight   = 102
-	rowHeight    = 27
 	cellHeight   = 24
+	noteHeight   = 15
 	brokerHeight = 24
 	cellGap      = 3
 )
 
-// block is a group of columns under one heading.
+// block places the columns of one of the command's tables.
 type block struct {
-	heading           string
-	left, columnWidth int
-	columns           []string
+	show   result.Show
+	left   int
+	widths []int
 }
 
 var (
-	lossBlock  = block{"losses", 181, 71, []string{"destroyed", "isolated", "blackout"}}
-	waitBlock  = block{"waits", 400, 62, []string{"crash", "dead"}}
-	priceBlock = block{"prices", 530, 66, []string{"send", "top"}}
+	lossBlock  = block{result.ShowLoss, 170, []int{64, 56, 48, 54}}
+	waitBlock  = block{result.ShowDowntime, 398, []int{56, 66, 124, 52}}
+	priceBlock = block{result.ShowRate, 702, []int{61, 132}}
 )
 
 // locate returns the left edge and the width of some adjacent cells.
 func (b block) locate(first, count int) (x, width int) {
-	return b.left + first*b.columnWidth, count*b.columnWidth - cellGap
+	x, width = b.left, -cellGap
+	for j, w := range b.widths[:first+count] {
+		if j < first {
+			x += w
+		} else {
+			width += w
+		}
+	}
+	return x, width
 }
 
 type picture struct {
 	strings.Builder
 	overview
 	colours map[string]string
+	// y and height are those of the row that is being drawn.
+	y, height int
 }
 
 func drawPicture(s overview, theme string) string {
-	p := &picture{overview: s, colours: palettes[theme]}
+	p := &picture{overview: s, colours: palettes[theme], y: headHeight - brokerHeight}
 	p.drawText(0, 21, 22, "ink", bold, s.wordHeadline())
 	for _, b := range []block{lossBlock, waitBlock, priceBlock} {
 		p.drawHead(b)
 	}
 
-	y := headHeight - brokerHeight
-	for i, row := range s.rows {
-		if i == 0 || row.broker != s.rows[i-1].broker {
-			y += brokerHeight
-			p.drawText(0, y-7, largeText, "ink", bold, row.broker)
+	for i, row := range s.Rows {
+		if i == 0 || row.Broker != s.Rows[i-1].Broker {
+			p.y += brokerHeight
+			p.drawText(0, p.y-7, largeText, "ink", bold, s.nameBroker(i))
 		}
-		p.drawRow(row, y)
-		y += rowHeight
-	}
 
-	for line := range strings.Lines(s.say("notes", s.batchedRate)) {
-		y += 20
-		p.drawText(0, y, smallText, "mute", "", strings.TrimSpace(line))
+		p.height = cellHeight
+		if slices.ContainsFunc(s.findTable(result.ShowRate).Entries[i], func(e report.MatrixEntry) bool { return e.Note != "" }) {
+			p.height += noteHeight
+		}
+		p.drawLosses(i)
+		p.drawWaits(i)
+		p.drawPrices(i)
+		p.y += p.height + cellGap
 	}
 
 	const fonts = `Helvetica,Arial,'PingFang SC','Microsoft YaHei','Noto Sans CJK SC',sans-serif`
@@ -109,7 +113,7 @@ func drawPicture(s overview, theme string) string {
 <title>%s</title>
 <rect width="100%%" height="100%%" fill="%s"/>
 %s</svg>
-`, pictureWidth, y+6, fonts, s.describe(), p.colours["page"], p.String())
+`, pictureWidth, p.y, fonts, s.describe(), p.colours["page"], p.String())
 }
 
 const (
@@ -118,22 +122,23 @@ const (
 )
 
 func (p *picture) drawHead(b block) {
-	x, width := b.locate(0, len(b.columns))
-	p.drawText(x+width/2, 53, largeText, "ink", centred+bold, p.say(b.heading))
-	p.drawBox(x, 60, width, 1, "rule", "")
+	x, width := b.locate(0, len(b.widths))
+	p.drawText(x+width/2, 53, largeText, "ink", centred+bold, p.say(string(b.show)))
+	p.drawBox(x, 60, width, 1, "rule")
 
-	for j, name := range b.columns {
+	for j, k := range p.findTable(b.show).Columns {
 		x, width = b.locate(j, 1)
-		for i, line := range breakInTwo(p.labels[name]) {
-			p.drawText(x+width/2, 77+17*i, smallText, "mute", centred, line)
+		lines := breakInTwo(p.Columns[k].Label)
+		for i, line := range lines {
+			p.drawText(x+width/2, headHeight-8-17*(len(lines)-1-i), labelText, "mute", centred, line)
 		}
 	}
 }
 
-// breakInTwo breaks a label where that makes it narrowest. Chinese has no blanks, and breaks in the middle.
+// breakInTwo breaks a label where that makes it narrowest. Chinese has no blanks, and four of its characters break in the middle.
 func breakInTwo(label string) []string {
-	if characters := []rune(label); !strings.Contains(label, " ") {
-		return []string{string(characters[:len(characters)/2]), string(characters[len(characters)/2:])}
+	if characters := []rune(label); len(characters) == 4 && len(label) > 4 {
+		return []string{string(characters[:2]), string(characters[2:])}
 	}
 
 	for width := 1; ; width++ {
@@ -143,60 +148,76 @@ func breakInTwo(label string) []string {
 	}
 }
 
-func (p *picture) drawRow(row overviewRow, y int) {
-	if row.isSafe() {
-		x, width := lossBlock.locate(0, len(row.losses))
-		p.drawBox(0, y, x+width, cellHeight, "safe", "")
+// drawLosses also draws the name of the row, which shares the green of a safe one.
+func (p *picture) drawLosses(row int) {
+	entries := p.findTable(result.ShowLoss).Entries[row]
+	if p.isSafe(row) {
+		x, width := lossBlock.locate(0, len(entries))
+		p.drawBox(0, p.y, x+width, p.height, "safe")
 	}
-	p.drawText(6, y+17, largeText, "ink", "", row.label)
+	p.drawText(6, p.y+p.height/2+5, normalText, "ink", "", p.Rows[row].Label)
 
-	for j, l := range row.losses {
+	for j, e := range entries {
 		x, width := lossBlock.locate(j, 1)
 		switch {
-		case row.isSafe():
-			p.drawCell(x, y, width, "safe", "kept", bold, p.say("kept"))
-		case !l.simulated:
-			p.drawCell(x, y, width, "cell", "mute", "", p.say("kept"))
-		case l.measured:
-			p.drawCell(x, y, width, "lost", "page", bold, p.say("lost"))
+		case p.isSafe(row):
+			p.drawCell(x, width, largeText, "safe", "kept", bold, p.say("kept"))
+		case e.Value > 0:
+			p.drawCell(x, width, largeText, "lost", "page", bold, p.say("lost"))
 		default:
-			p.drawBox(x+1, y+1, width-2, cellHeight-2, "page", fmt.Sprintf(` stroke="%s" stroke-width="1.5"`, p.colours["lost"]))
-			p.drawText(x+width/2, y+17, largeText, "lost", centred, p.say("lost")+"*")
+			p.drawCell(x, width, largeText, "cell", "mute", "", p.say("kept"))
 		}
 	}
-
-	if row.waits == nil {
-		x, width := waitBlock.locate(0, len(waitBlock.columns))
-		p.drawCell(x, y, width, "long", "ink", "", p.say("stuck"))
-	}
-	for j, wait := range row.waits {
-		x, width := waitBlock.locate(j, 1)
-		p.drawCell(x, y, width, "cell", "ink", "", p.say("seconds", wait.Fixed(0)))
-	}
-
-	p.drawPrices(row, y)
 }
 
-// drawPrices gives the top rate a bar, on the scale of the highest.
-func (p *picture) drawPrices(row overviewRow, y int) {
+// drawWaits draws the downtime of the last client. Adjacent cells with the same words are joined, which gives the words room.
+func (p *picture) drawWaits(row int) {
+	entries := p.findTable(result.ShowDowntime).Entries[row]
+	var texts []string
+	for _, e := range entries {
+		parts := strings.Split(e.Text, " / ")
+		texts = append(texts, parts[len(parts)-1])
+	}
+
+	for j := 0; j < len(entries); {
+		fill, size, count := "cell", largeText, 1
+		if entries[j].Tone == "stuck" {
+			fill, size = "long", smallText
+			for j+count < len(texts) && texts[j+count] == texts[j] {
+				count++
+			}
+		}
+
+		x, width := waitBlock.locate(j, count)
+		p.drawCell(x, width, size, fill, "ink", "", texts[j])
+		j += count
+	}
+}
+
+// drawPrices gives the throughput a bar, on the scale of the highest.
+func (p *picture) drawPrices(row int) {
+	all := p.findTable(result.ShowRate).Entries
+	latency, throughput := all[row][0], all[row][1]
 	x, width := priceBlock.locate(0, 1)
-	p.drawBox(x, y, width, cellHeight, "cell", "")
-	p.drawText(x+width/2, y+17, smallText, "ink", centred, row.send.Text)
+	p.drawCell(x, width, normalText, "cell", "ink", "", latency.Text)
 
-	highest := slices.MaxFunc(p.rows, func(a, b overviewRow) int { return a.top.Value.Cmp(b.top.Value) }).top.Value
+	highest := slices.MaxFunc(all, func(a, b []report.MatrixEntry) int { return a[1].Value.Cmp(b[1].Value) })[1].Value
 	x, width = priceBlock.locate(1, 1)
-	p.drawBox(x, y, width, cellHeight, "cell", "")
-	p.drawBox(x, y, max(1, int(row.top.Value*result.Number(width)/highest)), cellHeight, "bar", "")
-	p.drawText(x+width/2, y+17, smallText, "ink", centred, row.top.Text)
+	p.drawBox(x, p.y, width, p.height, "cell")
+	p.drawBox(x, p.y, max(1, int(throughput.Value*result.Number(width)/highest)), cellHeight, "bar")
+	p.drawText(x+width/2, p.y+17, normalText, "ink", centred, throughput.Text)
+	if throughput.Note != "" {
+		p.drawText(x+width/2, p.y+18+noteHeight, smallText, "ink", centred, throughput.Note)
+	}
 }
 
-func (p *picture) drawCell(x, y, width int, fill, ink, attributes, text string) {
-	p.drawBox(x, y, width, cellHeight, fill, "")
-	p.drawText(x+width/2, y+17, largeText, ink, centred+attributes, text)
+func (p *picture) drawCell(x, width, size int, fill, ink, attributes, text string) {
+	p.drawBox(x, p.y, width, p.height, fill)
+	p.drawText(x+width/2, p.y+p.height/2+5, size, ink, centred+attributes, text)
 }
 
-func (p *picture) drawBox(x, y, width, height int, colour, attributes string) {
-	fmt.Fprintf(&p.Builder, `<rect x="%d" y="%d" width="%d" height="%d" rx="3" fill="%s"%s/>`+"\n", x, y, width, height, p.colours[colour], attributes)
+func (p *picture) drawBox(x, y, width, height int, colour string) {
+	fmt.Fprintf(&p.Builder, `<rect x="%d" y="%d" width="%d" height="%d" rx="3" fill="%s"/>`+"\n", x, y, width, height, p.colours[colour])
 }
 
 func (p *picture) drawText(x, y, size int, colour, attributes, text string) {

@@ -41,10 +41,10 @@ func readWorse(t *testing.T) (worse map[string][]i18n.Text) {
 	return worse
 }
 
-// composeComparison returns the matrix as it is published: with the case `split`, and with those outcomes in the details of its cells.
+// composeComparison returns the matrix as the manual and the web UI have it, with those outcomes in the details of its cells.
 func composeComparison(t *testing.T, lang string) *report.Matrix {
 	worse := readWorse(t)
-	comparisonRun.print(t, "run", "comparison", "comparison.split")
+	runComparison(t)
 	m := report.Matrices(comparisonRun.file, lang)[0]
 	for _, row := range m.Rows {
 		for k, c := range row.Cells {

@@ -20,6 +20,13 @@ import (
 // comparisonRun runs the comparison for all tests that show its matrix.
 var comparisonRun oneRun
 
+// runComparison fills comparisonRun. The manual and the web UI show two cases more than the first command.
+func runComparison(t *testing.T) {
+	if comparisonRun.file == nil {
+		comparisonRun.print(t, "run", "comparison", "comparison.split", "comparison.traffic")
+	}
+}
+
 // realCells is what cmd/dev/accuracy/failures publishes of the comparison's real runs.
 type realCells struct {
 	Score i18n.Text
@@ -61,17 +68,9 @@ func addRealRuns(t *testing.T, m *report.Matrix, lang string) *report.Matrix {
 // The page shows the matrix from a file, because computing it takes too long.
 func TestShownComparisonOnThePage(t *testing.T) {
 	testflag.Long(t)
-	type labelled struct {
-		*report.Matrix
-		Labels map[string]string `json:"labels"`
-	}
-
-	stored := map[string]labelled{}
+	stored := map[string]*report.Matrix{}
 	for _, lang := range []string{"en", "zh"} {
-		stored[lang] = labelled{addRealRuns(t, composeComparison(t, lang), lang), map[string]string{}}
-		for system, label := range setupLabels {
-			stored[lang].Labels[system] = label.In(lang)
-		}
+		stored[lang] = addRealRuns(t, composeComparison(t, lang), lang)
 	}
 	text, err := json.Marshal(stored)
 	require.NoError(t, err)

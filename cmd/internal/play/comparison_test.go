@@ -21,14 +21,8 @@ import (
 
 // storedComparison is page/comparison.json, which a test of cmd/internal/cli generates.
 type storedComparison struct {
-	En labelledMatrix `json:"en"`
-	Zh labelledMatrix `json:"zh"`
-}
-
-// labelledMatrix is a matrix with the plain names of its setups, by their IDs.
-type labelledMatrix struct {
-	report.Matrix
-	Labels map[string]string `json:"labels"`
+	En report.Matrix `json:"en"`
+	Zh report.Matrix `json:"zh"`
 }
 
 func readComparison(t *testing.T) (c storedComparison) {
@@ -74,7 +68,7 @@ func (b *tab) matrix() {
 	require.Equal(t, study.Lookup("M10").Summary().En, b.texts(".cell-detail strong"), "the panel opens with how to choose a broker")
 	require.Equal(t, "true", b.Do(`(e => e.scrollHeight <= e.clientHeight)(document.querySelector('.cell-detail'))`))
 
-	for _, m := range []report.Matrix{stored.En.Matrix, stored.Zh.Matrix} {
+	for _, m := range []report.Matrix{stored.En, stored.Zh} {
 		b.await("[data-cell]")
 		entries := indexEntries(m)
 		require.Len(t, strings.Split(b.texts("[data-cell]"), " | "), len(entries))
@@ -106,7 +100,7 @@ func (b *tab) matrix() {
 
 // playCells plays two cells with a loss, and returns from each: with the browser's Back, and with the page's.
 func (b *tab) playCells() {
-	t, entries := b.t, indexEntries(readComparison(b.t).En.Matrix)
+	t, entries := b.t, indexEntries(readComparison(b.t).En)
 	b.openMatrix()
 	for name, back := range map[string]string{
 		"isolated/kafka-acks-1":      `history.back()`,
