@@ -46,15 +46,34 @@ func (e *oneRun) print(t *testing.T, args ...string) string {
 // failoverRun runs that scenario for all tests that read its report.
 var failoverRun oneRun
 
-// The READMEs show the real output of a cell of their picture.
+// The READMEs show the real output of a cell of their picture for one seed, and the range of its seeds.
 func TestShownReportIsTodays(t *testing.T) {
 	const command = "run comparison --case blackout --systems kafka-acks-all"
-	var cell oneRun
-	for lang, suffix := range map[string]string{"en": ".md", "zh": ".zh-CN.md"} {
-		require.Contains(t, read(repo.Path("README"+suffix)), "`mqsim "+command+"`")
+	var cell, seeds oneRun
+	lost := regexp.MustCompile(`kafka-acks-all +(\d+)–(\d+) `).FindStringSubmatch(seeds.print(t, strings.Fields(command)...))
+	require.NotNil(t, lost)
+	require.Contains(t, read(repo.Path("README.md")), lost[1]+" to "+lost[2])
+	require.Contains(t, read(repo.Path("README.zh-CN.md")), lost[1]+" 至 "+lost[2])
 
-		paragraphs := strings.Split(cell.print(t, strings.Fields(command+" --lang "+lang)...), "\n\n")
-		requireShown(t, repo.Path("README"+suffix), shownExcerpt, strings.Join(paragraphs[2:4], "\n\n")+"\n") // the explanation and its reruns
+	for lang, suffix := range map[string]string{"en": ".md", "zh": ".zh-CN.md"} {
+		require.Contains(t, read(repo.Path("README"+suffix)), "`mqsim "+command+" --other-seeds 0`")
+
+		paragraphs := strings.Split(cell.print(t, strings.Fields(command+" --other-seeds 0 --lang "+lang)...), "\n\n")
+		explanation, reruns := paragraphs[2], paragraphs[3]
+		causes := regexp.MustCompile(`(?m)^  \d+–\d+ s `).FindAllStringIndex(explanation, -1) // that of the loss is the last
+		excerpt := explanation[:causes[0][0]] + "  ...\n" + explanation[causes[len(causes)-1][0]:] + "\n\n" + reruns + "\n"
+		requireShown(t, repo.Path("README"+suffix), shownExcerpt, excerpt)
+	}
+}
+
+// The READMEs give the score of all blind runs, and that of current versions.
+func TestReadmesQuoteTheBlindScores(t *testing.T) {
+	row := regexp.MustCompile(`\*\*(\d+) of (\d+)\*\* \| \d+ % \| (\d+) of`)
+	for _, score := range row.FindAllStringSubmatch(read(repo.Path("docs/accuracy.md")), -1)[:2] {
+		for _, right := range []string{score[1], score[3]} {
+			require.Contains(t, read(repo.Path("README.md")), right+" of "+score[2])
+			require.Contains(t, read(repo.Path("README.zh-CN.md")), right+"/"+score[2])
+		}
 	}
 }
 
