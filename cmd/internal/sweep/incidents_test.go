@@ -18,7 +18,7 @@ import (
 )
 
 // incidentTable is the report of TestIncidentsAreFound -write.
-var incidentTable = repo.Path("docs/broker-defects.md")
+var incidentTable = repo.Path("scenarios/incidents/README.md")
 
 // incidentLimit bounds the schedules that are tried for one incident.
 const incidentLimit = 2000

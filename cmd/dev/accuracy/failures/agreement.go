@@ -9,7 +9,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file decides whether a real run agrees with a cell of the comparison. docs/comparison.md states the rule.
+// This file decides whether a real run agrees with a cell of the comparison. The README of the stored runs states the rule.
 
 // cellFigures are what the table would show of one run.
 type cellFigures struct {

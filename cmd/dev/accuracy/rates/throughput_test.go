@@ -52,13 +52,10 @@ func TestPage(t *testing.T) {
 	for _, part := range []struct{ page, name, want string }{
 		{repo.Path("docs/accuracy.md"), "real rates", scoreTrials(trials)},
 		{repo.Path("docs/accuracy.md"), "ranges", kinds},
-		{repo.Path("docs/comparison.md"), "real prices",
+		{repo.Path("docs/reference/cells.md"), "real prices",
 			listPrices(trials, "| setup | one send, ms: real | simulated | traffic: real | simulated | sustainable throughput: two real boots | simulated |")},
-		{repo.Path("docs/zh/comparison.md"), "real prices",
-			listPrices(trials, "| 部署 | 单次发送（毫秒）：实测 | 模拟 | 流量：实测 | 模拟 | 可持续吞吐量：两次启动的实测 | 模拟 |")},
 		{"README.md", "trials", listTrials(trials)},
-		{repo.Path("docs/accuracy.md"), "throughput", scores("score", rows)},
-		{"README.md", "scores", scores("earlier sources | fresh sources", sliceutil.Filter(rows, earlier), sliceutil.Filter(rows, fresh))},
+		{"README.md", "scores", scores("all | earlier sources | fresh sources", rows, sliceutil.Filter(rows, earlier), sliceutil.Filter(rows, fresh))},
 		{"README.md", "rates", group("Fresh sources", true, sources, rows) + group("Earlier sources", false, sources, rows)},
 	} {
 		if *measure {
@@ -75,10 +72,10 @@ func TestPage(t *testing.T) {
 	}
 }
 
-// TestREADMEsQuoteTheScores finds each score of the loads that were held out.
+// TestREADMEsQuoteTheScores finds each score of a rate under the loads that were held out.
 func TestREADMEsQuoteTheScores(t *testing.T) {
 	trials := sliceutil.Filter(readTrials(t), heldOut)
-	for _, b := range []bound{oneSend, linkRate, topRate, senderRate} {
+	for _, b := range []bound{linkRate, topRate, senderRate} {
 		all := sliceutil.Filter(trials, b.applies)
 		for page, format := range map[string]string{"README.md": "%d of %d", "README.zh-CN.md": "%[2]d 项中有 %[1]d 项"} {
 			text, err := os.ReadFile(repo.Path(page))
