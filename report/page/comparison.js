@@ -9,7 +9,8 @@ import {findQuestion, drawReply, linkQuestion} from './question.js';
 /** @typedef {{system: string, label: string, cells: {range: string, causes?: string[]}[]}} MatrixRow */
 /** @typedef {{text: string, note?: string, tone?: string, seed: number}} MatrixEntry */
 /** @typedef {{show: string, question: string, hint?: string, columns: number[], entries: MatrixEntry[][]}} MatrixTable */
-/** @typedef {{title: string, setting: string[], columns: MatrixColumn[], rows: MatrixRow[], tables: MatrixTable[], findings: string[], lesson: string}} Matrix */
+/** @typedef {{title: string, setting: string[], columns: MatrixColumn[], rows: MatrixRow[], tables: MatrixTable[], findings: string[],
+ * lesson: string}} Matrix */
 
 /** @type {Record<string, number[]>} by how many rows and columns a key moves */
 const MATRIX_MOVES = {ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1]};
