@@ -14,6 +14,13 @@ import (
 
 // BenchmarkScenario is the whole of a run, world to judgement, of each system of primary-crash and of all of them:
 // ns/msg is one core's time per simulated message, events/msg what the world did for it.
+//
+// On a busy machine, count instead of timing. A quarter of the instructions, plus 5 for each first-level and 40 for each last-level
+// cache miss, comes close to the cycles of a run:
+//
+//	go test -c -o runner/run.test ./runner && cd runner
+//	GOGC=off GOMAXPROCS=1 valgrind --tool=cachegrind --cache-sim=yes --I1=32768,8,64 --D1=32768,8,64 --LL=524288,8,64 \
+//		./run.test -test.run '^$' -test.bench 'Scenario/kafka$' -test.short -test.benchtime 1x
 func BenchmarkScenario(b *testing.B) {
 	collectAsCommand(b)
 	e, _, _ := scenarios.Find("primary-crash")

@@ -65,6 +65,7 @@ func (g *Gateway) join(refs []sim.Ref, size int) []byte {
 }
 
 // storeHost is the address of a door as records have it. An IPv6 address has no room there.
+// An offset message ID contains this address, so a lookup by such an ID needs an advertised IPv4 address.
 func (g *Gateway) storeHost(door int) (b [8]byte) {
 	at := g.Address(door)
 	if ip, err := netip.ParseAddr(at.Host); err == nil && ip.Is4() {
