@@ -13,6 +13,8 @@ import (
 
 // Estimate is about what a run of a system takes. Messages cost most: the history, the files and the indexes have an entry
 // for each until the run is over. Partitions, clients and servers matter in large clusters.
+// A run with many crashes takes longer, because each restarted broker rereads its active segment or commit log file. A smaller
+// segment.bytes or mappedFileSizeCommitLog makes that cheaper.
 type Estimate struct {
 	Messages int64
 	Memory   int64         // bytes that the run holds at its peak, without the program and the garbage

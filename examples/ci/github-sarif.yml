@@ -1,5 +1,6 @@
 # A complete GitHub Actions workflow that shows the findings of an audit as code scanning alerts, each on the line of its setting.
 # Copy it to .github/workflows/audit-alerts.yml. Code scanning must be available in the repository.
+# Run the audit in the repository's top folder. GitHub's warning about an "inconsistent fingerprint" is harmless.
 name: audit-alerts
 on: [push, pull_request]
 permissions:

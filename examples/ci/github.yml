@@ -69,6 +69,8 @@ jobs:
           # The action needs its branch to exist.
           git ls-remote --exit-code origin refs/heads/gh-pages ||
             git push origin "$(git -c user.name=mqsim -c user.email=mqsim commit-tree -m 'Begin the history' "$(git mktree </dev/null)"):refs/heads/gh-pages"
+      # The action draws its charts in dev/bench on the branch gh-pages. Publish that branch with GitHub Pages to see them.
+      # Downtime below 5 s is charted as 5 s, so that tiny changes raise no alert.
       # Any edit can move a figure as much as another seed would, so the thresholds lie above that noise. A new MQSIM_REVISION can move all figures.
       - uses: benchmark-action/github-action-benchmark@v1
         with:

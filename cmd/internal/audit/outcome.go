@@ -240,7 +240,8 @@ func (p *plan) measureOutages(o *outcome, f *failure, r *result.Result, end resu
 }
 
 // measureDowntime takes the downtime that a report gives for a run. One that lasts as long as the failure becomes Never, because
-// its length tells only when the audit repairs it.
+// its length tells only when the audit repairs it. This downtime includes the recovery after the repair. A finding can state a shorter time,
+// because it counts only how long the affected topics were down before the repair.
 func (o *outcome) measureDowntime(r *result.Result) {
 	o.downtime = measures.MeasureSides(r)
 	isIdleThroughout := false

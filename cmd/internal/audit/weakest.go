@@ -10,7 +10,8 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file chooses the kinds that are simulated.
+// This file chooses the kinds that are simulated. Each simulated partition is put on the broker that fails, so a finding can name another
+// broker than the one that holds the real partition.
 
 // maxKinds bounds the time of an audit.
 const maxKinds = 12

@@ -192,7 +192,7 @@ func (r *Report) Results() *result.File {
 			}
 			res.Noise = result.Metrics{"sustainable_throughput": state.Failure.noise()}
 			if state.Failure == brokerDown && sys.CatchUp != nil {
-				res.Metrics["catch_up"] = sys.CatchUp.Time
+				res.Metrics["catch_up"] = sys.CatchUp.Time // so that compare --budget catch_up=25% can limit it
 			}
 			if sys.Sizing != nil && state.wholeRate() < sys.Sizing.Rate {
 				res.Verdict = result.Fail

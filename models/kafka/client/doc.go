@@ -11,6 +11,8 @@
 // Time-outs cost no timer per message or request: a client keeps one armed alarm, the earliest deadline
 // of all its concerns; a deadline that moved later costs one early firing. Rules name the Java class
 // that they follow.
+//
+// Unlike in Kafka 4, the producer still sends AddPartitionsToTxn, although each transaction gets a new epoch as in KIP-890.
 package client
 
 import (

@@ -38,6 +38,9 @@
 // of the segment file. Replicas do not move between directories. A read ends with a whole batch, where a broker cuts the
 // answer at maxBytes and the reader drops the part of a batch.
 //
+// Unlike in Kafka, recovery truncates the log at a batch whose base offset is damaged, where Kafka keeps the batch. If an index becomes full during recovery,
+// the log stops indexing and the broker starts, where a real broker does not start.
+//
 // # Sources
 //
 // Rules cite Kafka 3.9 by class: DefaultRecordBatch, UnifiedLog, LocalLog, LogSegment, OffsetIndex,

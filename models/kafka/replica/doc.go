@@ -17,6 +17,9 @@
 //
 // Unlike in Kafka, a follower decides on index entries once for each append, and not for each batch. Up to 0.10, a follower whose log ends within
 // a batch of the leader's cuts its log to that batch, where Kafka took single records.
+//
+// Unlike in Kafka before 2.6, a follower takes a batch that exceeds its own message.max.bytes. A real one stops replicating (KAFKA-9617). Unlike in Kafka
+// before 2.7, a partition keeps working while its leader writes a new ISR to ZooKeeper. A real one is blocked until ZooKeeper responds.
 package replica
 
 import (

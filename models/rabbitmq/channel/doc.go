@@ -5,4 +5,7 @@
 //
 // Unlike in RabbitMQ from 4.1.5, a channel with 32 pending commands to a quorum queue resends them after 10 s too, and not only when a
 // leader announces itself.
+//
+// Unlike in RabbitMQ, a channel that first uses a stream does not wait for the stream coordinator. While that has no leader, a real channel blocks for up to
+// 30 s for each of its members.
 package channel

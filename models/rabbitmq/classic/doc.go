@@ -7,4 +7,6 @@
 //
 // Unlike in RabbitMQ, a mirror that crashes before its join is committed stays in the queue's record and ring. Broadcasts that are unsent
 // when the last mirror leaves can reach the next mirror. The batches of a synchronisation are sent one at a time, and not ahead on credit.
+//
+// Unlike in RabbitMQ, where it ends at once, an auto-delete or expired queue on Khepri's minority side keeps running if its removal times out.
 package classic

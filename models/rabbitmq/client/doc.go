@@ -8,6 +8,8 @@
 // on it. No timer is armed per message: a session keeps one for its heartbeats and one for its next
 // step. Rules name where they come from: the specification of AMQP 0-9-1, the manual of RabbitMQ, or
 // the library.
+//
+// Unlike in RabbitMQ's Java client, messages that are buffered at a disconnect are not delivered any more, so with automatic acknowledgements they are lost.
 package client
 
 import (

@@ -9,6 +9,8 @@
 //
 // Unlike in RabbitMQ, stop_app does not wait for silent nodes; only the shutdown of a whole node does, from 3.13. If the new leader of Khepri
 // or of the stream coordinator lags, a drain keeps the old leader, where RabbitMQ asks the new one to campaign and pauses the old for up to 30 s.
+//
+// Unlike in RabbitMQ, a node that was removed from the cluster and keeps its data rejoins without a reset.
 package node
 
 import (

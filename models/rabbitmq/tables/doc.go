@@ -7,4 +7,8 @@
 //
 // Unlike in Mnesia, there are no locks on single records, and a transaction does not wait for every node's commit. The node that orders
 // transactions waits for the others only to grant a lock. Khepri's minority side does not retry removing an auto-delete queue's record, as 4.2 does.
+//
+// Unlike in RabbitMQ, a node that boots into a split cluster takes all Mnesia tables from one side, and not each from either side. A Khepri node with an
+// empty disk votes in its old cluster at once, so a majority of empty nodes can elect a leader that has no metadata. A real one starts a store of its own,
+// and joins a cluster by peer discovery.
 package tables

@@ -18,6 +18,8 @@
 //	replicas.go switch.go   controller mode
 //
 // Rules cite rocketmq-all-4.9.8 by class of org.apache.rocketmq.broker unless they say otherwise.
+//
+// Unlike in RocketMQ, a master stores the checkpoints and acknowledgements of POP consumers even while its group is below minInSyncReplicas.
 package broker
 
 import (

@@ -14,6 +14,9 @@
 // Unlike in RocketMQ, heartbeats are not sent broker by broker, and their phase is independent of the route poll's (the real two are 1 s apart).
 // Clients are spread evenly over the NameServers instead of choosing one at random. Before 5.3, POP does not wait for connects.
 // A delay on a transactional message is always ignored, though the real client may refuse it.
+//
+// Unlike in RocketMQ, the pulls of a consumer succeed if it rebalances while it is already sending a heartbeat. A real broker can reject them until the next
+// heartbeat.
 package client
 
 import (

@@ -11,6 +11,9 @@
 //	event.go log.go   events and their log on the disk
 //
 // Rules cite rocketmq-all-5.3.3 by class of org.apache.rocketmq.controller.
+//
+// Unlike in RocketMQ, unreachable brokers do not delay the announcement of an election to the others. In RocketMQ, each can hold one of three notifying
+// threads for 3 s.
 package controller
 
 import (

@@ -14,6 +14,8 @@
 // that brings the new address.
 //
 // Unlike in RocketMQ, those requests delay a registration only in controller mode.
+//
+// Unlike in RocketMQ 5.x, where every slave waits 5 s before it reconnects after its replication link has failed, a slave waits only in controller mode.
 package ha
 
 import (

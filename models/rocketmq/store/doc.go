@@ -62,6 +62,8 @@
 // Unlike in RocketMQ, SYNC_FLUSH flushes a message that no send waits for only with the next send, and not within 10 ms. Nor does it
 // pause 1 ms before a second flush, as RocketMQ does from 5.2.
 //
+// Unlike in RocketMQ 5.x, transientStorePoolEnable has no effect together with SYNC_FLUSH.
+//
 // # Sources
 //
 // Rules cite RocketMQ 4.9.8 by class of org.apache.rocketmq.store unless another version is named.
