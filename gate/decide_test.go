@@ -236,3 +236,86 @@ func TestDowntimeRegressesOnItsWorstSeedsThoughItsMeanFalls(t *testing.T) {
 func TestMetricWithoutADirectionIsWorseWhenItRises(t *testing.T) {
 	require.Equal(t, Regression, classOf(compared(seeds(1, "unlisted", 1), seeds(1, "unlisted", 2), Budget{Metric: "unlisted"}), "unlisted"))
 }
+
+func TestBytesAreTheCostOfMoreServersUnlessTheyPassAnywayOrHaveTheirOwnBudget(t *testing.T) {
+	for name, c := range map[string]struct {
+		now  values
+		own  []Budget
+		want Class
+	}{
+		"a regression":     {values{9000, 9000}, nil, Cost},
+		"in doubt":         {values{4500, 4500}, nil, Cost},
+		"within the noise": {values{1010, 3010}, nil, Within},
+		"a given budget":   {values{9000, 9000}, []Budget{{Metric: "network_bytes"}}, Regression},
+	} {
+		var got Comparison
+		p := pairOf(seeds(1, "network_bytes", 1000, 3000), seeds(1, "network_bytes", c.now...))
+		got.judge(p, Budgets(0, c.own), []Difference{{Key: "kafka.brokers"}})
+		require.Equal(t, c.want, classOf(&got, "network_bytes"), name)
+	}
+}
+
+func TestWaitMayMoveFromWritesToReadsOnlyUnderADefaultBudget(t *testing.T) {
+	waits := func(writes, reads int64) *result.File {
+		return file(func(r *result.Result) {
+			r.Metrics = result.Metrics{"write_downtime": result.Int(writes), "read_downtime": result.Int(reads)}
+		})
+	}
+	base, now := waits(30, 10), waits(10, 30)
+	require.Equal(t, Within, classOf(compared(base, now), "read_downtime"))
+	require.Equal(t, Regression, classOf(compared(base, now, Budget{Metric: "read_downtime"}), "read_downtime"))
+}
+
+// A stored audit can claim that a problem was found on more seeds than it ran.
+func TestMoreWorstRunsThanNewOnesHaveNoChance(t *testing.T) {
+	require.Zero(t, chanceOfAllNew(9, 1, 2))
+}
+
+func TestOnlyANewSystemHasASampleWithoutABaseline(t *testing.T) {
+	now := seeds(1, "lost", 0)
+	for seed := range uint64(3) {
+		added := seeds(seed, "lost", 0).Results[0]
+		added.System = "rabbitmq"
+		now.Results = append(now.Results, added)
+	}
+
+	var sizes [][2]int
+	for _, p := range compared(seeds(1, "lost", 0), now).samples {
+		sizes = append(sizes, [2]int{len(p.base.results), len(p.now.results)})
+	}
+	require.Equal(t, [][2]int{{1, 1}, {0, 3}}, sizes)
+}
+
+func TestKeysDecideWhetherAScenarioIsTheSameOnlyIfADigestMayCoverACredential(t *testing.T) {
+	side := func(digest, duration string, hadCredentials bool) *result.File {
+		f := file(func(r *result.Result) { r.Digest = digest })
+		f.Scenarios = []result.Scenario{{Name: "crash", Keys: map[string]string{"duration": duration}, HadCredentials: hadCredentials}}
+		return f
+	}
+	for name, c := range map[string]struct {
+		base, now *result.File
+		verdict   string
+	}{
+		"no credentials":     {side("a", "1s", false), side("b", "1s", false), "incomparable"},
+		"in the baseline":    {side("a", "1s", true), side("b", "1s", false), "ok"},
+		"in the new file":    {side("a", "1s", false), side("b", "1s", true), "ok"},
+		"a key changed also": {side("a", "1s", true), side("b", "2s", true), "incomparable"},
+	} {
+		require.Equal(t, c.verdict, Compare(c.base, c.now, nil, false).Verdict, name)
+	}
+}
+
+func TestRequiredPassIsMissedByTheWorstSeedOrABrokenInvariant(t *testing.T) {
+	broken := overSeeds("P", 0)
+	broken.Results[0].Broken = []result.Broken{{Invariant: "I2"}}
+	for _, c := range []struct {
+		now  *result.File
+		seed uint64
+		why  string
+	}{{overSeeds("PFP", 0), 2, "fail"}, {overSeeds("PFI", 0), 3, "invalid"}, {broken, 1, "invalid"}} {
+		var got Comparison
+		got.RequirePass(c.now)
+		require.Len(t, got.Unmet, 1)
+		require.Equal(t, []any{c.seed, c.why}, []any{got.Unmet[0].Seed, got.Unmet[0].Why.En})
+	}
+}

@@ -3,6 +3,7 @@ package checker
 import (
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -156,4 +157,50 @@ func TestMetricOfAModelIsACountASpanOrNull(t *testing.T) {
 func TestResultListsWhatWasGivenUpOnlyIfAnythingWas(t *testing.T) {
 	require.Nil(t, judgeAll(&tell(t, healthyRun).in).GivenUp)
 	require.Len(t, judgeAll(&tell(t, healthyRun+"send p1-0 due=1s rejected=+1ms part=0").in).GivenUp, 1)
+}
+
+// checkDowntime answers a check of a run whose writes were down for at least 10 s.
+func checkDowntime(t *testing.T, e Expectation, outage result.Incident) result.Expectation {
+	j := Judge(&tell(t, healthyRun+"fault crash 1s 2s").in)
+	j.metrics["write_downtime"] = result.Int(10)
+
+	outage.Side, outage.Kind, outage.To = result.WriteSide, result.Down, result.Int(10)
+	r := result.Result{Window: [2]result.Number{0, result.Int(100)}, Incidents: []result.Incident{outage}}
+	j.Check(&r, []Expectation{e}, nil)
+	return r.Expectations[0]
+}
+
+func TestLimitOnDowntimeMustHoldHoweverLateItsUnseenEndWas(t *testing.T) {
+	inAPause, open := result.Incident{Quiet: result.Int(5)}, result.Incident{Open: true}
+	for _, c := range []struct {
+		check           string
+		outage          result.Incident
+		pass, isAtLeast bool
+	}{
+		{"write_downtime <= 15s", inAPause, true, false},
+		{"write_downtime < 15s", inAPause, false, true},
+		{"write_downtime <= 14s", inAPause, false, true},
+		{"write_downtime <= 9s", inAPause, false, false},
+		{"write_downtime <= 99s", open, false, true},
+		{"write_downtime > 9s", open, true, false},
+	} {
+		e, err := ParseExpectation(c.check)
+		require.NoError(t, err)
+		got := checkDowntime(t, e, c.outage)
+		require.Equal(t, []bool{c.pass, c.isAtLeast}, []bool{got.Pass, strings.HasPrefix(got.Actual, "at least")}, c.check)
+	}
+}
+
+func TestUnseenEndOfDowntimeFailsNoLimitOnAPartOfTheRun(t *testing.T) {
+	metric := MetricInfo{Name: "write_downtime", Unit: "s"}
+	for name, e := range map[string]Expectation{ //mqsim:unordered each on its own
+		"a part":         {Left: Ref{Metric: metric, Part: "retention"}},
+		"a scope":        {Left: Ref{Metric: metric, Scope: Scope{Kind: "fault", Name: "crash"}}},
+		"during a fault": {Left: Ref{Metric: metric}, During: "crash"},
+		"after a fault":  {Left: Ref{Metric: metric}, After: "crash"},
+	} {
+		e.Op, e.Low = LessEqual, result.Int(99)
+		got := checkDowntime(t, e, result.Incident{Open: true})
+		require.True(t, got.Pass, "%s: %s", name, got.Actual)
+	}
 }

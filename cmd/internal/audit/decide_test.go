@@ -224,6 +224,7 @@ func TestOutcomeOfAHarm(t *testing.T) {
 		{result.Harm{Kind: result.HarmLost}, true, []effect{{0, lost}, {1, lost}}},
 		{result.Harm{Kind: result.HarmLost, By: "retention.ms", Partitions: []string{"other", "k1-peak0-0"}}, false, []effect{{1, lost}}},
 		{result.Harm{Kind: result.HarmLost, Cause: "retention", By: "retention.ms", Partitions: []string{"k0-live0"}}, false, []effect{{0, expired}}},
+		{result.Harm{Kind: result.HarmLost, By: "x-expires", Partitions: []string{"k0-live0"}}, false, []effect{{0, expired}}},
 		{result.Harm{Kind: result.HarmSkipped, By: "retention.ms", Partitions: []string{"k0-live0"}}, false, []effect{{0, expired}}},
 		{result.Harm{Kind: result.HarmSkipped, Partitions: []string{"k0-live0"}}, false, []effect{{0, skipped}}},
 		{result.Harm{Kind: result.HarmSkipped}, true, nil},
@@ -353,4 +354,27 @@ func TestOutcomeIsIntolerableBeyondItsLimit(t *testing.T) {
 	}
 	require.False(t, (&failure{inherent: true}).intolerable(lost, impact{size: 1}))
 	require.False(t, (&failure{lossOnly: true}).intolerable(writes, impact{size: result.Never}))
+}
+
+func TestOutcomeHasDowntimeUntilTheRepairOnEachSideThatWaitedForIt(t *testing.T) {
+	for name, c := range map[string]struct {
+		writesUntil, readsUntil int64
+		want                    result.Downtime
+	}{
+		"both recover":              {30, 35, result.Downtime{Writes: result.Int(20), Reads: result.Int(25)}},
+		"only reads wait":           {30, 100, result.Downtime{Writes: result.Int(20), Reads: result.Never}},
+		"only writes wait":          {100, 94, result.Downtime{Writes: result.Never, Reads: result.Int(84)}},
+		"reads pause about as long": {100, 95, result.Downtime{Writes: result.Never, Reads: result.Never}},
+	} {
+		r := result.Result{Incidents: []result.Incident{down(10, c.writesUntil, nil), down(10, c.readsUntil, reading)}}
+		require.Equal(t, c.want, measured(t, failure{}, r).downtime, name)
+	}
+}
+
+func TestVerdictOfAGateBlamesFailedWritesOnlyIfTheDowntimePasses(t *testing.T) {
+	g := &Gate{Outage: result.Int(30)}
+	for seconds, want := range map[int64]string{30: "some writes fail for", 31: "down for 31"} {
+		e := &auditrecord.Event{Writes: result.Int(40), Downtime: result.Downtime{Writes: result.Int(seconds)}}
+		require.Contains(t, g.excessOutage(e).En, want)
+	}
 }

@@ -1,6 +1,7 @@
 package capacity
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -127,4 +128,37 @@ func TestVerdictNeedsATargetThatIsARate(t *testing.T) {
 func TestVerdictNamesTheSystemsThatMissTheTarget(t *testing.T) {
 	r := &Report{Systems: []System{{Name: "none"}, {Name: "carried", Sizing: &Sizing{Carried: true}}, {Name: "missed", Sizing: &Sizing{}}}}
 	require.Equal(t, []string{"missed"}, r.MissedTarget())
+}
+
+func TestVerdictCountsNoRateWhileAPartitionIsOffline(t *testing.T) {
+	require.InDelta(t, 100, State{Rate: 100}.wholeRate(), 0)
+	require.Zero(t, State{Rate: 100, Offline: 1}.wholeRate())
+	require.False(t, withinRange(120, []State{{Range: []float64{100, 150}, Offline: 1}}))
+
+	c := &cluster{sys: scenario(t, kafka).System("x")}
+	slow, offline := &search{best: at(1, nil)}, &search{cluster: c, best: withoutLeader(at(100, nil))}
+	require.Same(t, offline, weakest([]*search{slow, offline}))
+}
+
+// withoutLeader gives a trial a partition that is offline.
+func withoutLeader(t *trial) *trial {
+	t.Partitions = []runner.Partition{{}}
+	return t
+}
+
+func TestVerdictIsAnOverloadOnlyBelowAStatedLoadAndWithoutAnOutage(t *testing.T) {
+	stated := new(result.Int(1))
+	for name, c := range map[string]struct {
+		state State
+		want  bool
+	}{
+		"below the load":         {State{Failure: brokerDown, Rate: 99, Headroom: stated}, true},
+		"at the load":            {State{Failure: brokerDown, Rate: 100, Headroom: stated}, false},
+		"an assumed load":        {State{Failure: brokerDown, Rate: 99}, false},
+		"down after a failure":   {State{Failure: brokerDown, Headroom: stated}, false},
+		"down without a failure": {State{Failure: noFailure, Headroom: stated}, true},
+	} {
+		r := &Report{Systems: []System{{Name: "x", Load: 100, States: []State{c.state}}}}
+		require.Equal(t, c.want, slices.Contains(r.Overloaded(), "x"), name)
+	}
 }

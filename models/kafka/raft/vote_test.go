@@ -274,6 +274,11 @@ func TestVoterThatIsNamedAsALeaderEndsItsProcess(t *testing.T) {
 	}
 }
 
+func TestFollowerThatIsNamedAsTheLeaderOfALaterEpochEndsItsProcess(t *testing.T) {
+	s := following(t, nil)
+	s.haltsAt(func() { s.heard(1, s.Epoch()+1) })
+}
+
 // Only an epoch without a known leader shows that the replica has forgotten its own election.
 func TestLeaderThatIsNamedInItsOwnEpochKeepsLeading(t *testing.T) {
 	s := leading(t, nil)

@@ -316,3 +316,13 @@ func TestMirrorNeverConfirmsWhatItsMasterHasRejected(t *testing.T) {
 		c.depths(1, 1, -1)
 	}
 }
+
+func TestMirrorReturnsTheSecondCreditOfARefusedMessageOnlyAfterADoubleDebit(t *testing.T) {
+	for doubleDebit, credits := range map[bool]int{false: 0, true: 1} { //mqsim:unordered each on its own
+		c := newCluster(t, onNodes(0, 1))
+		c.nodes[1].queues.rules.DoubleDebit = doubleDebit
+		q := c.replica(1).is.(*Mirror)
+		q.discard(&wire.GMItem{Kind: wire.GMDiscard, ID: 1, From: c.channel()})
+		require.EqualValues(t, credits, q.sender(c.channel()).handled)
+	}
+}

@@ -98,3 +98,20 @@ func TestPublisherDoesNotKeepAQueueFromExpiring(t *testing.T) {
 	c.settle()
 	require.Nil(t, c.record())
 }
+
+func TestAckPassesThePublishesButARequeueDoesNot(t *testing.T) {
+	q := newCluster(t, onNodes(0)).master()
+	require.True(t, q.Urgent(&wire.Settle{How: wire.SettleAck}))
+	require.False(t, q.Urgent(&wire.Settle{How: wire.SettleRequeue}))
+}
+
+func TestReplicaIsReplacedOnceItsRecordIsThatOfTheOtherSide(t *testing.T) {
+	c := newCluster(t, onNodes(0))
+	n := c.nodes[0].queues
+	n.TablesMerged()
+	require.False(t, n.IsReplaced("q"))
+
+	c.replica(0).recordChanged(&tables.Record{Name: "q", Master: c.pid(2)})
+	require.True(t, n.IsReplaced("q"))
+	require.False(t, n.IsReplaced("no-such-queue"))
+}

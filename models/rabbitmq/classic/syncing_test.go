@@ -300,3 +300,13 @@ func TestDeletionThatWaitedForASynchronisationIsTheLastThatTheQueueDoes(t *testi
 		require.Nil(t, q.sync)
 	}
 }
+
+func TestBatchEndsWithTheMessageThatExceedsTheThroughputOfASecond(t *testing.T) {
+	for throughput, want := range map[int64]int{199: 2, 200: 3} { //mqsim:unordered each on its own
+		s := &synchronisation{items: make([]wire.SyncItem, 5)}
+		for i := range s.items {
+			s.items[i].Body.Len = 100
+		}
+		require.Len(t, s.take(5, throughput), want)
+	}
+}

@@ -70,6 +70,7 @@ func (n *site) Handle(m any) {
 		n.c.note("started: on %d", m.From.Node())
 	case *wire.ToChannel:
 		n.c.note("deliver: %d, redelivered %t", m.Seq, m.Redelivered)
+		n.c.note("body from: %s", map[bool]string{true: "the local member", false: "the leader"}[m.Local])
 	case *wire.Reply:
 		text := replies[m.Code]
 		if m.Got != nil {

@@ -482,3 +482,15 @@ func TestOnlyAMemberOnTheConsumersNodeReplaysDeliveriesThatWereTakenBack(t *test
 		x.noted("deliver", c.want...)
 	}
 }
+
+func TestMemberOnTheConsumersNodeDeliversExceptWhatWasMissed(t *testing.T) {
+	for node, deliverer := range map[int]string{1: "the local member", 3: "the leader"} { //mqsim:unordered each on its own
+		c := newCluster(t, Rules{})
+		c.put(0, &wire.Call{From: c.channel(node), ID: 1, What: wire.CallConsume, Tag: "c"})
+		c.enqueue(3, 1)
+		c.noted("body from", deliverer)
+
+		c.put(0, &wire.RaWho{From: c.channel(node), Tag: "c", Missing: true})
+		c.noted("body from", "the leader")
+	}
+}

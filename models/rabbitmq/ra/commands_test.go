@@ -299,3 +299,35 @@ func TestLeaderReadsASegmentOnlyForAnEntryThatIsInIt(t *testing.T) {
 	s.Fetch(1, 1)
 	require.NotZero(t, h.Disk(0).Stats.Read)
 }
+
+func TestBusyLeaderGathersTheCommandsOfTwoTurns(t *testing.T) {
+	s := leading(t)
+	turn := func(idle bool, commands int) (appended int) {
+		before := s.replica.Last()
+		for range commands {
+			s.Command(s.awaited(0))
+		}
+		s.Turn(idle)
+		return int(s.replica.Last() - before)
+	}
+	require.Equal(t, 1, turn(true, 1), "an idle leader waits for nothing")
+	require.Equal(t, []int{0, 0, 3}, []int{turn(false, 0), turn(false, 1), turn(false, 2)}, "a turn without a command does not count")
+}
+
+func TestOnlyTheNodesOfTheGroupHaveAMember(t *testing.T) {
+	s := newMember(t)
+	require.True(t, s.HasMember(2))
+	require.False(t, s.HasMember(3))
+}
+
+func TestFirstSnapshotThatCannotBeWrittenLeavesTheMemberRunning(t *testing.T) {
+	s := following(t)
+	s.appendFrom(1, consensus.Message{Commit: 1}, noop())
+	s.hosts[0].Disk(0).Fail(sim.OpWrite, "snapshot.dat.tmp", 100)
+
+	p := &snapshot{s: s.Server, index: 1, term: 1, members: s.Members()}
+	s.sys.snapshots.Put(p)
+	s.pass(sim.Second)
+	require.False(t, p.written)
+	require.True(t, s.vm.P.Alive())
+}

@@ -205,6 +205,17 @@ func TestMemberThatShutsDownStaysOutOfTheRoutes(t *testing.T) {
 	}
 }
 
+func TestLeaderThatStepsDownDuringItsShutdownDoesNotRegisterAsASlave(t *testing.T) {
+	k := newLedgerGroup(t)
+	k.pauseFollowers()
+	k.run(5 * sim.Second)
+	k.shutDownSlowly(k.leader.cfg.Host, 4*sim.Second)
+
+	require.False(t, k.leader.ledger.Leading())
+	require.Equal(t, []string{promoted}, k.roleChanges(k.leader.cfg.Host))
+	require.Equal(t, int64(-1), k.registeredID(k.leader.cfg.Host))
+}
+
 func TestMemberThatShutsDownDoesNotVote(t *testing.T) {
 	k := newLedgerGroup(t)
 	b, term := k.followers[0], k.leader.ledger.Term()
@@ -224,4 +235,20 @@ func TestLeaderThatStepsDownDuringItsShutdownAppendsNothing(t *testing.T) {
 	k.until(5*sim.Second, "step down", func() bool { return !k.leader.ledger.Leading() })
 	put := k.leader.store.put(&store.Message{Topic: "t0", Body: k.w.Arena.Put([]byte("m0"))})
 	require.Equal(t, store.ServiceNotAvailable, put.Status)
+}
+
+func TestEntryWaitsForTheDispatchersPollAndNoMessagePassesIt(t *testing.T) {
+	k := newLedgerGroup(t)
+	send := func(bytes int32) (waiting int) {
+		ignored := consensus.Message{Kind: consensus.VoteReply, From: k.leader.cfg.Ledger.Self, To: k.followers[0].cfg.Ledger.Self}
+		(*ledgerEnv)(k.leader).Send(&wire.LedgerMessage{Message: ignored, Bytes: bytes})
+		return len(k.leader.unpushed)
+	}
+	require.Equal(t, []int{0, 1, 2}, []int{send(0), send(1), send(0)})
+
+	k.run(dispatcherPoll)
+	require.Equal(t, 1, send(1), "the poll has taken both")
+
+	k.run(dispatcherPoll)
+	require.Empty(t, k.leader.unpushed, "a single entry is pushed too")
 }

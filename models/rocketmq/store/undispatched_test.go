@@ -81,3 +81,26 @@ func TestMessageThatRecoveryCutIsNotNotedAsUndispatched(t *testing.T) {
 	notes := r.w.Notes()
 	require.Equal(t, "removed", notes[len(notes)-1].What)
 }
+
+// A queue that has lost its files gets its messages again only if dispatch begins before them (DefaultMessageStore.start).
+func TestDispatchBeginsWhereTheQueuesEndUnlessTheVersionTakesTheConfirmOffset(t *testing.T) {
+	for _, c := range []struct {
+		name                          string
+		fromEnd, controller, restored bool
+	}{{"4.9", false, false, true}, {"5.x", true, false, false}, {"controller mode", false, true, false}} {
+		opt := testOptions()
+		opt.ReputFromEnd, opt.Confirm, opt.CheckpointEvery = c.fromEnd, c.controller, sim.Second
+		r := newRig(t, 1, opt)
+		r.start()
+		for _, topic := range "BAAA" {
+			r.put(string(topic), 0, 100, nil)
+		}
+		r.do(func(s *Store) { s.SetConfirmed(s.log.max()) })
+		r.wait(2 * opt.CheckpointEvery)
+		r.stop()
+
+		require.NoError(t, r.host.Disk(0).FS().Remove(fileName(opt.Dir+"/consumequeue/A/0", 0), "test"))
+		r.start()
+		require.Equal(t, c.restored, r.s().Queue("A", 0) != nil, c.name)
+	}
+}
