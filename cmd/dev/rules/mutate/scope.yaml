@@ -4,6 +4,7 @@
 #
 # Not listed: clients, consumer groups, transactions, the brokers' connections and start-up, KRaft snapshots and reassignments, the
 # files of DLedger and Osiris, the state machine of quorum queues, and the handling of network partitions in models/rabbitmq/node.
+# Nor the comparison of audits and of sustainable rates in gate, nor the measures of internal/checker/impact and internal/checker/ledger.
 - package: models/internal/consensus
   files: [core.go, election.go, membership.go, replicate.go]
 - package: models/kafka/replica
@@ -36,7 +37,7 @@
 - package: models/rocketmq/broker
   files: [acting.go, ledger.go, replicas.go, send.go, switch.go]
   # The queue of sends and its flow control.
-  except: [Broker.anyQueue, Broker.fastFailure, Broker.nextSend, Broker.pageCacheBusy, Broker.send, Broker.sendTurn, Broker.shed]
+  except: [Broker.anyQueue, Broker.beginSends, Broker.fastFailure, Broker.nextSend, Broker.pageCacheBusy, Broker.send, Broker.sendTurn, Broker.shed]
   skip: Chaos|Determinism
 - package: models/rabbitmq/ra
   files: [detector.go, election.go, recover.go, replica.go, server.go, snapshot.go]
@@ -73,5 +74,5 @@
   files: [report.go, search.go, sizing.go]
   # The steps of the search, which choose the next rate or size to run.
   except: [Read, Failure.noise, Report.Results, cluster.size, search.decide, search.find, search.guessAfterFailure, search.measure, search.next, search.probe,
-    search.survey, search.try, sizer.grow, sizer.shrink, sizer.weakestAt, trial.carried, trial.firstGuess]
+    search.survey, search.try, sizer.grow, sizer.listStates, sizer.shrink, sizer.weakestAt, trial.carried, trial.firstGuess]
   tests: ^TestVerdict # the others run whole searches
