@@ -91,10 +91,7 @@ func Resolve(t *Table, sys *System) (*Resolved, []Problem) {
 	if err != nil {
 		return nil, []Problem{Problem{Pos: sys.Pos, Path: "version"}.With(i18n.ErrorText(err))}
 	}
-	line, full := release.Profile, release.Version
-	if !line.Built {
-		return nil, []Problem{Problem{Pos: sys.Pos, Path: "version"}.With(i18n.Textf("%s %s is not implemented yet", t.Model, line.Name))}
-	}
+	full := release.Version
 	r := &Resolved{table: t, version: full, newer: release.NewerThan, own: map[*Setting]value{},
 		quirks: map[string]bool{}, hosts: map[string]*Resolved{}}
 	r.policy = sys.Sections[Policy]
@@ -161,11 +158,6 @@ func (r *Resolved) add(s Section, entries Settings, path string) []Problem {
 			}
 			report(e, e.At, false, hint, "%s", err)
 			continue
-		}
-		for _, no := range set.NotBuilt {
-			if no == text {
-				report(e, e.At, false, "", "%s is not implemented yet", text)
-			}
 		}
 		r.own[set] = value{text, n}
 		if !set.Effect {
@@ -261,7 +253,7 @@ func (r *Resolved) setQuirks(sys *System) []Problem {
 			}
 			out = append(out, Problem{Pos: sw.Pos, Path: "quirks", Hint: hint}.With(i18n.Textf("%s has no quirk %q", r.table.Model, sw.Name)))
 			continue
-		case r.quirks[sw.Name] != sw.On && !q.Built:
+		case r.quirks[sw.Name] != sw.On && q.Fixed:
 			text := i18n.Textf("disabling %s is not implemented yet", sw.Name)
 			if sw.On {
 				text = i18n.Textf("enabling %s is not implemented yet", sw.Name)

@@ -85,7 +85,6 @@ type Setting struct {
 	Kind     Kind
 	Enum     []string       // KindEnum: what may stand there
 	Aliases  []string       // pairs written, meant: acks -1 means all
-	NotBuilt []string       // values that are valid but not built here yet
 	Min, Max int64          // bounds of numbers; Max 0 = none
 	Defaults []VersionValue // in order of version; empty = unset
 	// DefaultWith are pairs of a topology key's value and the default that holds with it, of all versions:
@@ -109,7 +108,7 @@ type Setting struct {
 type Quirk struct {
 	Name   string
 	Where  []QuirkRange // where it is the version's own behaviour
-	Built  bool         // whether both sides of the switch are built here
+	Fixed  bool         // it follows from the design, so a scenario cannot switch it
 	Client bool         // whether it is in the client library
 	Doc    i18n.Msg
 	Source string
@@ -123,18 +122,16 @@ type QuirkRange struct {
 
 // VersionLine is one version that a scenario may name.
 type VersionLine struct {
-	Name  string // 3.9
-	Last  string // the patch that the name alone stands for
-	Built bool   // false: known to the table, not built yet
-	Doc   i18n.Msg
+	Name string // 3.9
+	Last string // the patch that the name alone stands for
+	Doc  i18n.Msg
 }
 
 // Word is a name with its one-sentence meaning: a selector role, an event, a metric.
 type Word struct {
-	Name     string
-	Doc      i18n.Msg
-	Arg      string // roles: what stands in brackets: partition, group (of brokers), member (consumer group); "" = nothing
-	NotBuilt bool
+	Name string
+	Doc  i18n.Msg
+	Arg  string // roles: what stands in brackets: partition, group (of brokers), member (consumer group); "" = nothing
 }
 
 // Table is all that a loader needs to know about a model. It is data: no engine is touched by it.

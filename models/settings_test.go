@@ -28,7 +28,7 @@ func TestCompareVersions(t *testing.T) {
 
 var toy = &Table{
 	Model: "toy", Default: "2.0", Sections: []Section{Broker, Topic},
-	Versions: []VersionLine{{Name: "1.0", Last: "1.0.4", Built: true}, {Name: "2.0", Last: "2.0.9", Built: true}, {Name: "3.0", Last: "3.0.0"}},
+	Versions: []VersionLine{{Name: "1.0", Last: "1.0.4"}, {Name: "2.0", Last: "2.0.9"}, {Name: "3.0", Last: "3.0.0"}},
 	Topology: []Setting{{Name: "mode", Kind: KindEnum, Enum: []string{"old", "new"}, Defaults: []VersionValue{{Value: "old"}, {From: "2.0", Value: "new"}}, Effect: true}},
 	Settings: []Setting{
 		{Section: Broker, Name: "lag.ms", Kind: KindMillis, Defaults: []VersionValue{{Value: "10000"}, {From: "2.0.5", Value: "30000"}}, Effect: true},
@@ -40,7 +40,7 @@ var toy = &Table{
 		{Section: Broker, Name: "ratio", Kind: KindDecimal, Defaults: []VersionValue{{Value: "0.4"}}, Effect: true},
 		{Section: Broker, Name: "acks", Kind: KindEnum, Enum: []string{"0", "1", "all"}, Aliases: []string{"-1", "all"}, Defaults: []VersionValue{{Value: "1"}}, Effect: true},
 	},
-	Quirks: []Quirk{{Name: "odd", Where: []QuirkRange{{Until: "2.0"}, {Since: "2.0", Key: "mode", Value: "old"}}, Built: true}},
+	Quirks: []Quirk{{Name: "odd", Where: []QuirkRange{{Until: "2.0"}, {Since: "2.0", Key: "mode", Value: "old"}}}},
 }
 
 func resolve(t *testing.T, version string, broker Settings) *Resolved {
@@ -110,9 +110,6 @@ func TestResolveProblems(t *testing.T) {
 		"broker.mode: toy has no such broker setting; put it directly under the name of the system",
 		`quirks: toy has no quirk "odde" (odd?)`,
 	}, got)
-	r, problems := Resolve(toy, &System{Version: "3.0"})
-	require.Nil(t, r)
-	require.Equal(t, "toy 3.0 is not implemented yet", problems[0].Text.En)
 }
 
 func TestQuirks(t *testing.T) {

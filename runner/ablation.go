@@ -122,7 +122,7 @@ func (x *execution) settingFactors() (all []ablation.Factor) {
 // quirkFactors returns the known defects and old behaviours that are in force.
 func (x *execution) quirkFactors() (all []ablation.Factor) {
 	for _, q := range x.sys.Table.Quirks {
-		if !q.Built || !x.sys.Set.Quirk(q.Name) {
+		if q.Fixed || !x.sys.Set.Quirk(q.Name) {
 			continue
 		}
 		switches := []string{"-" + q.Name}

@@ -39,7 +39,7 @@ func without(sys *scenarios.System, off string) string {
 	var list []string
 	for _, q := range sys.Table.Quirks {
 		switch {
-		case !q.Built:
+		case q.Fixed:
 		case q.Name == off || !sys.Set.Quirk(q.Name):
 			list = append(list, "-"+q.Name)
 		default:

@@ -61,7 +61,7 @@ func (x *execution) input() *checker.Input {
 	}
 	in.QuirkByIssue = map[string]string{}
 	for i := range x.sys.Table.Quirks {
-		if q := &x.sys.Table.Quirks[i]; q.Built {
+		if q := &x.sys.Table.Quirks[i]; !q.Fixed {
 			in.Quirks = append(in.Quirks, q.Name)
 			if issue := issueID.FindString(q.Source); issue != "" && x.sys.Set.Quirk(q.Name) {
 				in.QuirkByIssue[issue] = q.Name

@@ -286,13 +286,7 @@ func (c *schedule) process(o *object, f *faults.Spec) {
 		words, found := []string{"server"}, false
 		for _, p := range s.Table.Processes {
 			words = append(words, p.Name)
-			if p.Name != f.Process {
-				continue
-			}
-			found = true
-			if p.NotBuilt {
-				c.d.fail(n.at, path, "process %s is not supported", p.Name)
-			}
+			found = found || p.Name == f.Process
 		}
 		if !found && !f.Optional {
 			c.d.failFor(s, n.at, path, c.d.nearest(f.Process, words), "there is no process %s", quoted(n.text))

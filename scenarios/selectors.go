@@ -98,9 +98,6 @@ func (c *schedule) answers(s *System, t faults.Term, at models.Pos, path string)
 		if role == nil {
 			return i18n.Text{}, false
 		}
-		if role.NotBuilt {
-			return i18n.Textf("selector %s is not supported", t.Word), true
-		}
 		arg = role.Arg
 	}
 	if s.external != nil && arg != "" && arg != "group" {

@@ -34,7 +34,7 @@ func UpgradesPast(r *result.Result, table *models.Table, against []string, defec
 			continue
 		}
 		for _, v := range table.Versions {
-			if v.Built && !affected(v.Last) && models.CompareVersions(v.Last, r.Config.Set["version"]) > 0 && !bringsDefect(r, table, v.Last) {
+			if !affected(v.Last) && models.CompareVersions(v.Last, r.Config.Set["version"]) > 0 && !bringsDefect(r, table, v.Last) {
 				if strings.HasPrefix(r.Config.Set["version"], v.Name+".") {
 					v.Name = v.Last // a later release of the same line
 				}

@@ -298,7 +298,7 @@ func (file *recipeFile) systems(r recipe) tree {
 // newestVersion returns the newest modelled version of a broker, or the newest below before if that is set.
 func newestVersion(broker, before string) (newest string) {
 	for _, v := range tables[broker]().Versions {
-		allowed := v.Built && (before == "" || models.CompareVersions(v.Last, before) < 0)
+		allowed := before == "" || models.CompareVersions(v.Last, before) < 0
 		if allowed && (newest == "" || models.CompareVersions(v.Last, newest) > 0) {
 			newest = v.Last
 		}

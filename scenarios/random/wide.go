@@ -92,9 +92,7 @@ func (w *wide) sometimes(list *[]Pair, n uint64, key string, values ...string) b
 func (w *wide) cluster() {
 	var versions []string
 	for _, v := range w.table.Versions {
-		if v.Built {
-			versions = append(versions, v.Name)
-		}
+		versions = append(versions, v.Name)
 	}
 	w.version = w.pick(versions...)
 	if other := sim.NewRand(w.p.Seed, w.label+"release"); other.Chance(1, 8) {

@@ -91,7 +91,7 @@ func languageWords(t *testing.T) map[string]bool {
 		add("producer.", schema.Defs["producer-"+model])
 		add("consumer.", schema.Defs["consumer-"+model])
 		for _, v := range table.Versions {
-			words[model+".version="+v.Name] = v.Built
+			words[model+".version="+v.Name] = true
 		}
 	}
 	for model, table := range tables() {

@@ -172,7 +172,7 @@ func (w *wide) settings() {
 		}
 	}
 	w.use("quirks")
-	if q := w.table.Quirks[w.Below(uint64(len(w.table.Quirks)))]; q.Built && w.chance(1, 6) {
+	if q := w.table.Quirks[w.Below(uint64(len(w.table.Quirks)))]; !q.Fixed && w.chance(1, 6) {
 		w.p.put("", "quirks", "["+w.pick("", "-")+q.Name+"]")
 	}
 	if w.chance(1, 20) {
@@ -226,9 +226,7 @@ func (w *wide) alternatives(s *models.Setting) (values []string) {
 		return []string{"true", "false"}
 	case models.KindEnum:
 		for _, v := range s.Enum {
-			if !slices.Contains(s.NotBuilt, v) {
-				values = append(values, quote(v))
-			}
+			values = append(values, quote(v))
 		}
 		return values
 	}

@@ -156,7 +156,7 @@ func (p *plan) versionNote(section models.Section, name string, current []auditr
 	own, _ := set.DefaultAt(p.set.Version())
 	for _, line := range slices.Backward(p.set.Table().Versions) {
 		in, _ := set.In(line.Last)
-		if other, _ := set.DefaultAt(line.Last); line.Built && (!in || other != own) {
+		if other, _ := set.DefaultAt(line.Last); !in || other != own {
 			return i18n.Textf("This finding depends on the assumed version %s: %s is missing or has another default in %s. Set the version with --version.",
 				p.Version.Value, name, line.Name)
 		}

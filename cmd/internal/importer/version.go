@@ -148,7 +148,7 @@ func (r *clusterReader) fitting(model string, written source.Items, allowed func
 	least := 0
 	for i := range t.Versions {
 		line := &t.Versions[i]
-		if !line.Built || !allowed(line) {
+		if !allowed(line) {
 			continue
 		}
 		lacks := misfit(model, written, v, line)

@@ -204,9 +204,7 @@ func describeBuiltIn(s scenarios.Entry) Playable {
 
 func versions(t *models.Table) (out []string) {
 	for _, v := range t.Versions {
-		if v.Built {
-			out = append(out, v.Name)
-		}
+		out = append(out, v.Name)
 	}
 	return out
 }
@@ -224,7 +222,7 @@ func knobs(t *models.Table) []Knob {
 		case models.KindBool:
 			k.Values = []string{"true", "false"}
 		case models.KindEnum:
-			k.Values = slices.DeleteFunc(slices.Clone(s.Enum), func(v string) bool { return slices.Contains(s.NotBuilt, v) })
+			k.Values = slices.Clone(s.Enum)
 		case models.KindMillis:
 			k.Unit = "ms"
 		case models.KindSeconds:

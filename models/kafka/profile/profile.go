@@ -41,18 +41,18 @@ var table = models.Table{
 	Default: "3.9",
 	Stream:  "topic",
 	Versions: []models.VersionLine{
-		{Name: "0.10", Last: "0.10.2.2", Built: true, Doc: "followers truncate to the high watermark; unclean leader election is enabled by default"},
-		{Name: "2.4", Last: "2.4.1", Built: true, Doc: "uses leader epochs; the leader writes ISR changes to ZooKeeper; the session timeout is 6 s"},
-		{Name: "2.8", Last: "2.8.2", Built: true, Doc: "ISR changes go through the controller (AlterPartition); followers truncate on fetch; first KRaft preview"},
-		{Name: "3.6", Last: "3.6.2", Built: true,
+		{Name: "0.10", Last: "0.10.2.2", Doc: "followers truncate to the high watermark; unclean leader election is enabled by default"},
+		{Name: "2.4", Last: "2.4.1", Doc: "uses leader epochs; the leader writes ISR changes to ZooKeeper; the session timeout is 6 s"},
+		{Name: "2.8", Last: "2.8.2", Doc: "ISR changes go through the controller (AlterPartition); followers truncate on fetch; first KRaft preview"},
+		{Name: "3.6", Last: "3.6.2",
 			Doc: "acks=all and idempotence are the defaults; the high watermark still advances when the ISR is smaller than min.insync.replicas"},
-		{Name: "3.9", Last: "3.9.1", Built: true,
+		{Name: "3.9", Last: "3.9.1",
 			Doc: "the last release with ZooKeeper; the high watermark stops advancing when the ISR is smaller than min.insync.replicas"},
-		{Name: "4.1", Last: "4.1.2", Built: true, Doc: "KRaft only; eligible leader replicas (KIP-966) are enabled in new clusters"},
-		{Name: "4.2", Last: "4.2.2", Built: true, Doc: "same failover behaviour as 4.1; its upgrade notes list no change that affects availability"},
-		{Name: "4.3", Last: "4.3.2", Built: true, Doc: "same failover behaviour as 4.2; a group with the consumer protocol gets a new assignment " +
+		{Name: "4.1", Last: "4.1.2", Doc: "KRaft only; eligible leader replicas (KIP-966) are enabled in new clusters"},
+		{Name: "4.2", Last: "4.2.2", Doc: "same failover behaviour as 4.1; its upgrade notes list no change that affects availability"},
+		{Name: "4.3", Last: "4.3.2", Doc: "same failover behaviour as 4.2; a group with the consumer protocol gets a new assignment " +
 			"at most once a second"},
-		{Name: "4.4", Last: "4.4.0", Built: true, Doc: "same defaults as 4.3 for replication, elections and heartbeats"},
+		{Name: "4.4", Last: "4.4.0", Doc: "same defaults as 4.3 for replication, elections and heartbeats"},
 	},
 	OtherReleases: strings.Fields(`0.7.2 0.8.2.2 0.9.0.1 0.11.0.3 1.0.2 1.1.1 2.0.1 2.1.1 2.2.2 2.3.1 2.5.1 2.6.3 2.7.2
 		3.0.2 3.1.2 3.2.3 3.3.2 3.4.1 3.5.2 3.7.2 3.8.1 4.0.2`),

@@ -40,14 +40,14 @@ var table = models.Table{
 	Default: "4.9",
 	Stream:  "topic",
 	Versions: []models.VersionLine{
-		{Name: "4.3", Last: "4.3.2", Built: true,
+		{Name: "4.3", Last: "4.3.2",
 			Doc: "a send blocks its thread while waiting first for the flush and then for the slave; slaves sync metadata every 60 s; no DLedger"},
-		{Name: "4.9", Last: "4.9.8", Built: true,
+		{Name: "4.9", Last: "4.9.8",
 			Doc: "the last 4.x release: the broker waits for flush and replication in parallel, and a SYNC_MASTER without a slave returns a status other than SEND_OK"},
-		{Name: "5.3", Last: "5.3.4", Built: true,
+		{Name: "5.3", Last: "5.3.4",
 			Doc: "adds inSyncReplicas, controller mode and acting masters; slaves reject pulls unless slaveReadEnable is set; " +
 				"from 5.3.4, a failed fsync is no longer treated as successful"},
-		{Name: "5.5", Last: "5.5.1", Built: true,
+		{Name: "5.5", Last: "5.5.1",
 			Doc: "a master stops waiting for a disconnected replica without waiting for the controllers to confirm its removal; " +
 				"recovery reads at most ten CommitLog files"},
 	},

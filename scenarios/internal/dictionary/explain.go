@@ -205,9 +205,6 @@ func explainVersions(t *models.Table, lang string) string {
 		if v.Name == t.Default {
 			doc = i18n.Sprintf(lang, "%s (default)", doc)
 		}
-		if !v.Built {
-			doc = i18n.Sprintf(lang, "%s (not implemented)", doc)
-		}
 		rows = append(rows, []string{layout.Keep("  " + v.Name), "= " + v.Last, doc})
 	}
 	return i18n.Sprintf(lang, "%s versions", t.Model) + "\n" + aligned(rows)

@@ -12,7 +12,7 @@ import (
 func Nearest(t *models.Table, number string, allowed func(*models.VersionLine) bool) *models.VersionLine {
 	if !strings.Contains(number, ".") { // "3" is the newest 3.x
 		for i := len(t.Versions) - 1; i >= 0; i-- {
-			if line := &t.Versions[i]; strings.HasPrefix(line.Name, number+".") && line.Built && allowed(line) {
+			if line := &t.Versions[i]; strings.HasPrefix(line.Name, number+".") && allowed(line) {
 				return line
 			}
 		}
@@ -21,7 +21,7 @@ func Nearest(t *models.Table, number string, allowed func(*models.VersionLine) b
 	least := 0
 	for i := range t.Versions {
 		line := &t.Versions[i]
-		if !line.Built || !allowed(line) {
+		if !allowed(line) {
 			continue
 		}
 		d := difference(t, number, line.Last) + 4*Distance(number, line.Last)
