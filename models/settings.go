@@ -141,7 +141,6 @@ type Table struct {
 	// OtherReleases are the last patches of the released lines that Versions does not have.
 	OtherReleases []string
 	Default       string // version of an entry that names none
-	Stream        string // what a stream is here: topic or queue
 	Sections      []Section
 	Settings      []Setting
 	Topology      []Setting

@@ -54,34 +54,6 @@ type Film struct {
 	recorder *playback.LiveRecorder
 }
 
-// Audience is what a gateway knows of its external clients.
-type Audience interface {
-	// Counts returns the messages of one tenth of a second of the run, by their outcome.
-	Counts(tenth int64) (due, acked, rejected, unknown int64)
-	// Clients visits each client once for each stream that it writes or reads, in order of arrival.
-	Clients(visit func(OutsideClient))
-	// Reads visits the next offset of each group in each partition or queue.
-	Reads(visit func(group string, stream int, partition int32, next int64))
-}
-
-// OutsideClient is an external client's use of one stream.
-type OutsideClient struct {
-	Host   *sim.Host
-	Writes bool // otherwise it reads
-	Here   bool // it has a connection
-	Stream int
-	Group  string
-	// Waits is the due time of its oldest unanswered message, relative to the start of the load; -1 if it has none.
-	Waits sim.Time
-}
-
-// gateway adapts an Audience to playback.Gateway.
-type gateway struct{ Audience }
-
-func (g gateway) Clients(visit func(playback.ExternalClient)) {
-	g.Audience.Clients(func(c OutsideClient) { visit(playback.ExternalClient(c)) })
-}
-
 // Film starts to record the run. It returns nil if the model does not report its replicas.
 func (l *Live) Film() *Film {
 	run, ok := l.x.playbackRun()
@@ -92,8 +64,8 @@ func (l *Live) Film() *Film {
 }
 
 // Look takes a sample between two steps of the run, and returns the last minute as a result.
-func (f *Film) Look(a Audience) *result.Result {
-	r := f.recorder.Sample(gateway{a})
+func (f *Film) Look(a playback.Gateway) *result.Result {
+	r := f.recorder.Sample(a)
 	r.Scenario, r.System, r.Seed = f.x.sc.Name, f.x.sys.Name, f.x.seed
 	return r
 }

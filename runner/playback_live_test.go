@@ -5,6 +5,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/explain/playback"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 	"github.com/mqsim/mqsim/sim"
@@ -14,7 +15,7 @@ import (
 type nobody struct{}
 
 func (nobody) Counts(int64) (due, acked, rejected, unknown int64)                { return }
-func (nobody) Clients(func(OutsideClient))                                       {}
+func (nobody) Clients(func(playback.ExternalClient))                             {}
 func (nobody) Reads(func(group string, stream int, partition int32, next int64)) {}
 
 // Who looks at a live run changes nothing; a film keeps its last minute, and says what happened in it.

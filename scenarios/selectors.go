@@ -35,17 +35,12 @@ func (c *schedule) selector(n *node, path string, systems []*System, optional bo
 
 // term checks one word of a selector in every system that it concerns.
 func (c *schedule) term(t faults.Term, at models.Pos, path string, systems []*System, optional bool) {
-	var matches []string
-	type miss struct {
-		system string
-		why    i18n.Text
-	}
-	var misses []miss
+	var matches, misses []string
 	for _, s := range systems {
 		why, known := c.answers(s, t, at, path)
 		switch {
 		case !known:
-			misses = append(misses, miss{s.Name, why})
+			misses = append(misses, s.Name)
 		case !why.IsZero():
 			if !optional {
 				c.d.failFor(s, at, path, "", "%s", why)
@@ -59,9 +54,9 @@ func (c *schedule) term(t faults.Term, at models.Pos, path string, systems []*Sy
 	case len(misses) == 0 || optional && (len(matches) > 0 || c.knownSomewhere(t)):
 	case len(matches) > 0:
 		c.d.failHint(at, path, commonRoleOf[t.Word], "%s matches no host in %s; restrict this entry with systems: [%s], or set optional: true",
-			quoted(t.Word), misses[0].system, strings.Join(matches, ", "))
+			quoted(t.Word), misses[0], strings.Join(matches, ", "))
 	case c.knownSomewhere(t):
-		c.d.failHint(at, path, commonRoleOf[t.Word], "%s matches no host in %s", quoted(t.Word), misses[0].system)
+		c.d.failHint(at, path, commonRoleOf[t.Word], "%s matches no host in %s", quoted(t.Word), misses[0])
 	default:
 		c.d.failHint(at, path, c.d.nearest(t.Word, c.words(systems)), "unknown host or role %s", quoted(t.Word))
 	}

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"github.com/mqsim/mqsim/internal/base/localserver"
+	"github.com/mqsim/mqsim/internal/explain/playback"
 	"github.com/mqsim/mqsim/report/page"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
@@ -150,10 +151,10 @@ func (a audience) Counts(tenth int64) (due, acked, rejected, unknown int64) {
 	return 0, 0, 0, 0
 }
 
-func (a audience) Clients(visit func(runner.OutsideClient)) {
+func (a audience) Clients(visit func(playback.ExternalClient)) {
 	if g, ok := a.Gateway.(gateway.Watched); ok {
 		g.Work(func(w gateway.Work) {
-			visit(runner.OutsideClient{Host: w.Client.Host, Writes: w.Writes, Here: w.Client.Here(), Stream: w.Stream, Group: w.Group, Waits: w.Waits})
+			visit(playback.ExternalClient{Host: w.Client.Host, Writes: w.Writes, Here: w.Client.Here(), Stream: w.Stream, Group: w.Group, Waits: w.Waits})
 		})
 	}
 }

@@ -252,9 +252,6 @@ func (c *Conn) expired(at Time) bool {
 	return c.dropped
 }
 
-// Proc is the process that holds this end, nil when it is gone.
-func (c *Conn) Proc() *Proc { return c.p }
-
 // Send gives a message to TCP. size is its encoded size in the protocol. On a connection that is
 // not open it does nothing.
 func (c *Conn) Send(m any, size int) {

@@ -65,15 +65,12 @@ func partial(kind string, s service) []interruption {
 // Ending is an outage of a result, to the nanosecond, and what ended it.
 type Ending struct {
 	From, To sim.Time
-	Scope    string
 	Open     bool
 	Read     bool
 	Ack      sim.MsgID // the acknowledged message that ended an outage of writing
 	Delivery int       // and the delivery that ended one of reading
-	// Later is when that was, if an outage was not over when the window ended; 0: it never was.
-	Later sim.Time
 	// Client is the producer or the subscriber that waited, and Partition what it waited for. Either is empty if it
-	// stands for all. Scope only labels them for a reader.
+	// stands for all.
 	Client, Partition string
 }
 
@@ -81,36 +78,29 @@ type Ending struct {
 func (j *Judgement) Endings() []Ending {
 	var out []Ending
 	for _, x := range j.interruptions() {
-		e := Ending{From: x.from, To: x.to, Scope: x.scope.name, Client: x.scope.client, Partition: x.scope.partition, Open: x.open, Read: x.kind == "read"}
-		h, found := j.f.h, false
+		e := Ending{From: x.from, To: x.to, Client: x.scope.client, Partition: x.scope.partition, Open: x.open, Read: x.kind == "read"}
 		if e.Read {
-			e.Delivery, found = j.deliveryAt(&x)
-			if found && x.open {
-				e.Later = h.Deliveries[e.Delivery].At
-			}
+			e.Delivery = j.deliveryAt(&x)
 		} else {
-			e.Ack, found = j.ackAt(&x)
-			if found && x.open {
-				e.Later = h.Send(e.Ack).Done
-			}
+			e.Ack = j.ackAt(&x)
 		}
 		out = append(out, e)
 	}
 	return out
 }
 
-func (j *Judgement) ackAt(x *interruption) (id sim.MsgID, found bool) {
+func (j *Judgement) ackAt(x *interruption) sim.MsgID {
 	h := j.f.h
 	k := sort.Search(len(h.Acked), func(k int) bool { return h.Send(h.Acked[k]).Done >= x.to })
 	for ; k < len(h.Acked); k++ {
 		if x.number < 0 || j.f.writeStreamOf(int(h.Acked[k].Producer()), h.Send(h.Acked[k]).Part) == int32(x.number) {
-			return h.Acked[k], true
+			return h.Acked[k]
 		}
 	}
-	return 0, false
+	return 0
 }
 
-func (j *Judgement) deliveryAt(x *interruption) (delivery int, found bool) {
+func (j *Judgement) deliveryAt(x *interruption) int {
 	list := j.f.h.Deliveries
 	ends := func(k int) bool {
 		group := j.f.h.Consumers[list[k].Consumer].Group
@@ -122,8 +112,8 @@ func (j *Judgement) deliveryAt(x *interruption) (delivery int, found bool) {
 	k := sort.Search(len(list), func(k int) bool { return list[k].At >= x.to })
 	for ; k < len(list); k++ {
 		if ends(k) {
-			return k, true
+			return k
 		}
 	}
-	return 0, false
+	return 0
 }

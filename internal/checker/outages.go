@@ -14,7 +14,7 @@ type service struct {
 	numbers []int      // of streams: of writing, or of the lane that is read
 }
 
-// gapScope says whose traffic a gap interrupts. The fields are Scope, Client and Partition of an Ending.
+// gapScope says whose traffic a gap interrupts. The name labels it for a reader; client and partition are those of an Ending.
 type gapScope struct{ name, client, partition string }
 
 // writeWatch finds write gaps: those of everything that is selected, and of each single stream, which is a

@@ -279,7 +279,6 @@ func roll(r *models.Resolved) int64 {
 
 // topic is one stream.
 type topic struct {
-	stream   int
 	name     string
 	set      *models.Resolved
 	replicas [][]int32 // of each partition, leader first
@@ -302,7 +301,7 @@ func newTopic(c *Cluster, j int) *topic { return placeTopic(c, j, &c.cfg.Streams
 
 // placeTopic is newTopic for a stream that may differ from the scenario's.
 func placeTopic(c *Cluster, j int, s *models.Stream) *topic {
-	t := &topic{stream: j, name: s.Name, set: c.cfg.Set.ForStream(s), acks: make([]models.AckSpans[int32], s.Partitions)}
+	t := &topic{name: s.Name, set: c.cfg.Set.ForStream(s), acks: make([]models.AckSpans[int32], s.Partitions)}
 	n := len(c.brokers)
 	first := j
 	for i, b := range c.brokers {

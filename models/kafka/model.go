@@ -83,16 +83,10 @@ type Cluster struct {
 	rest       sim.Time        // see Rest
 	creating   map[string]bool // topics that they have named, while these are made
 
-	transactions []transactional
-	oneWayTxns   oneWayTransactions
+	hasTransactions bool // some producer has transactions
+	oneWayTxns      oneWayTransactions
 
 	owners owners // see lastOwner
-}
-
-// transactional is a producer with transactions.
-type transactional struct {
-	id     string
-	stream int
 }
 
 // server is one broker's machine.
@@ -171,8 +165,8 @@ func (c *Cluster) Servers() []*sim.Host { return c.servers }
 
 // NewProducer makes a Java producer.
 func (c *Cluster) NewProducer(spec *models.ProducerSpec, sink models.ProducerSink) models.Producer {
-	if id := client.TransactionalID(spec); id != "" {
-		c.transactions = append(c.transactions, transactional{id, spec.Stream})
+	if client.TransactionalID(spec) != "" {
+		c.hasTransactions = true
 		if spec.OneWay {
 			c.oneWayTxns.addProducer(spec)
 		}

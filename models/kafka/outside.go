@@ -398,10 +398,3 @@ func (c *Cluster) Retained(stream int, partition int32) (start, cleaned int64) {
 	}
 	return 0, 0
 }
-
-// Refuses says whether the kernel of a broker's machine refuses clients, because no process listens there. A machine that is
-// off or cut says nothing.
-func (c *Cluster) Refuses(id int32) bool {
-	h := c.brokers[id-1].host
-	return h.Up && !c.w.Net.Listening(h, wire.ClientPort)
-}

@@ -26,7 +26,7 @@ func (c *Cluster) ToleratesCrashes() bool {
 	if !hasEnough(set.Int(models.Broker, "offsets.topic.replication.factor"), c.brokersMinISR(set)) {
 		return false
 	}
-	if len(c.transactions) > 0 &&
+	if c.hasTransactions &&
 		!hasEnough(set.Int(models.Broker, "transaction.state.log.replication.factor"), set.Int(models.Broker, "transaction.state.log.min.isr")) {
 		return false
 	}

@@ -95,7 +95,7 @@ func (v *viewer) replicaRow(name string, p *replica.Partition) result.SequenceRo
 	if v.Shows(result.MarkerHighWatermark) {
 		row.Markers = []result.SequenceMarker{{Name: result.MarkerHighWatermark, At: p.HW()}}
 	}
-	if len(v.c.transactions) > 0 {
+	if v.c.hasTransactions {
 		row.Markers = append(row.Markers, result.SequenceMarker{Name: result.MarkerLastStable, At: p.Log.LastStable()})
 	}
 	return row

@@ -125,7 +125,7 @@ func (c *Cluster) installNodes() {
 
 // nodeView is the configuration that one node reads; hosts, pool and counters are everybody's.
 func (c *Cluster) nodeView(r *models.Resolved) *node.Cluster {
-	return &node.Cluster{Hosts: c.servers, Service: models.ServerService, Pool: &c.pool, Stats: c.stats, Rules: c.rules(r)}
+	return &node.Cluster{Hosts: c.servers, Pool: &c.pool, Stats: c.stats, Rules: c.rules(r)}
 }
 
 // rules are the settings of a node and the behaviour of its version.

@@ -109,8 +109,6 @@ type GroupInfo struct {
 	// AbsentSince, if not 0, is when a fault stopped this group of a served session for good. Its reads are down from then
 	// on. Its consumers may have kept trying until GoneSince.
 	AbsentSince, GoneSince sim.Time
-	// Wants, if set, says whether the group subscribes to a message of its streams at all: it may ask for some tags.
-	Wants func(id sim.MsgID) bool
 	// Of is the scenario's group if this is one of its consumers, to which every message is owed.
 	Of string
 }
@@ -194,7 +192,6 @@ type RepeatedAnswer struct {
 	At               sim.Time
 	ID               sim.MsgID
 	Nacked, Returned bool
-	Status           uint8
 }
 
 // Refusal is an answer with which a library gave a message up.

@@ -105,7 +105,7 @@ func NewHistory(streams []StreamInfo, producers []ProducerInfo, groups []GroupIn
 			}
 		}
 		h.reach, h.every = append(h.reach, reach), append(h.every, g)
-		h.simple = h.simple && !info.Fresh && info.Wants == nil && !slices.Contains(reach, false)
+		h.simple = h.simple && !info.Fresh && !slices.Contains(reach, false)
 	}
 	return h
 }
@@ -278,7 +278,7 @@ func (h *History) answer(id sim.MsgID, s *Send, now sim.Time, a models.Answer) b
 	if s.bits&(nackedBit|returnedBit) == 0 && s.Status == 0 && was == models.Pending {
 		s.markAnswer(a)
 	} else {
-		h.Repeated = append(h.Repeated, RepeatedAnswer{At: now, ID: id, Nacked: a.Nacked, Returned: a.Returned, Status: a.Status})
+		h.Repeated = append(h.Repeated, RepeatedAnswer{At: now, ID: id, Nacked: a.Nacked, Returned: a.Returned})
 	}
 	if a.Outcome == models.Rejected && s.bits&maybeKeptBit != 0 {
 		a.Outcome = models.Unknown
@@ -424,7 +424,7 @@ func (h *History) owesThis(group int, id sim.MsgID) bool {
 		return h.External.Claim(group, id).Kind == Owed
 	}
 	g := &h.Groups[group]
-	if !h.reach[group][id.Producer()] || (g.Wants != nil && !g.Wants(id)) {
+	if !h.reach[group][id.Producer()] {
 		return false
 	}
 	if !g.Fresh {

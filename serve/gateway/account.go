@@ -106,15 +106,6 @@ func (l *Account) Begin(k *Client, stream int, part int32, due sim.Time, body si
 	return id
 }
 
-// Spread is Begin for a message that goes to several streams.
-func (l *Account) Spread(k *Client, streams []int, part int32, due sim.Time, body sim.Ref) sim.MsgID {
-	id := l.Begin(k, -1, part, due, body)
-	for _, s := range streams {
-		l.Route(id, s)
-	}
-	return id
-}
-
 // maxWatched is how many streams of a producer the live page shows.
 const maxWatched = 16
 
@@ -129,11 +120,6 @@ func (l *Account) Route(id sim.MsgID, stream int) {
 	if k := l.makers[id.Producer()]; !slices.Contains(k.streams, stream) {
 		k.streams = append(k.streams[max(0, len(k.streams)+1-maxWatched):], stream)
 	}
-}
-
-// Acked says whether a message was acknowledged.
-func (l *Account) Acked(id sim.MsgID) bool {
-	return l.session.Message(id).Answer.Outcome == models.Acked
 }
 
 // End notes the response to a message. An acknowledgement holds unless the message is returned; any other response may

@@ -54,8 +54,6 @@ type Options struct {
 	// DropResponse, if set, is asked before a client receives the acknowledgement of a request. If it reports true, the
 	// connection delivers nothing more, and the callee must close it.
 	DropResponse func(*Conn, Request) bool
-	// DropAck is DropResponse for writes only.
-	DropAck func(*Conn) bool
 	// Users are the logins that are accepted, with their passwords; nil accepts any.
 	Users map[string]string
 	// VHosts are RabbitMQ's virtual hosts besides "/".

@@ -169,7 +169,7 @@ func (n *Net) noteRoundTrip(r Request, took sim.Time) {
 
 // AckLost is ResponseLost for a write.
 func (c *Conn) AckLost() bool {
-	c.severed = c.ResponseLost(Produce) || (c.net.opt.DropAck != nil && c.net.opt.DropAck(c))
+	c.severed = c.ResponseLost(Produce)
 	return c.severed
 }
 

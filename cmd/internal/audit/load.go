@@ -86,7 +86,7 @@ func (p *plan) scenario(f *failure, seconds int) *importer.Page {
 		}
 	}
 	add(0, "systems:")
-	p.simulated().Entry(page, "en", false)
+	p.simulated().Entry(page)
 	if len(f.faults) > 0 || f.timing == slowFollowers {
 		add(0, "faults:")
 	}

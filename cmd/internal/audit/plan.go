@@ -95,7 +95,7 @@ func (p *plan) resolve() error {
 	for _, line := range []string{"name: audit", "duration: 1s", load, "systems:"} {
 		page.Add(0, line, "", importer.Place{})
 	}
-	p.Entry(page, "en", false)
+	p.Entry(page)
 	s, problems := page.Load(p.Name)
 	if len(problems) > 0 {
 		return problems

@@ -549,7 +549,7 @@ func (k *rabbitCluster) stream(q *deployment.Queue, kind string) Stream {
 		s.Settings = append(s.Settings, Value{Name: "auto-delete", Value: "true", At: q.At})
 	}
 	s.Settings = append(s.Settings, k.section(models.Queue, q.Items, kind)...)
-	list, _ := k.r.Out.Definitions.PolicyItems(q, kind)
+	list := k.r.Out.Definitions.PolicyItems(q, kind)
 	s.Policy = k.section(models.Policy, list, kind)
 	return s
 }
@@ -630,7 +630,7 @@ func (k *rabbitCluster) unnamed() {
 	if p := deployment.PolicyFor(k.r.Out.Definitions.Policies, any, kind); p != nil {
 		any.Vhost = cmp.Or(p.Vhost, "/")
 	}
-	list, _ := k.r.Out.Definitions.PolicyItems(any, kind)
+	list := k.r.Out.Definitions.PolicyItems(any, kind)
 	k.Settings[models.Policy] = k.section(models.Policy, list, kind)
 	var examples []Stream
 	seen := map[string]bool{}

@@ -121,10 +121,10 @@ func quoted(text string) string {
 	return strconv.Quote(text)
 }
 
-// Entry writes the cluster as an entry of systems:. streams says whether its own kinds of topics or queues stand in it.
-func (c *Cluster) Entry(p *Page, lang string, streams bool) {
-	c.writeHead(p, "", lang)
-	c.writeBody(p, lang, streams)
+// Entry writes the cluster as an entry of systems:. It is in English, and leaves out its streams.
+func (c *Cluster) Entry(p *Page) {
+	c.writeHead(p, "", "en")
+	c.writeBody(p, "en", false)
 }
 
 func (c *Cluster) writeHead(p *Page, comment, lang string) {

@@ -19,7 +19,7 @@ setting.of.tomorrow=1
 	require.NoError(t, err)
 	var page Page
 	page.Add(0, "name: x\nduration: 10s\nworkload: {producerRate: 1}\nsystems:", "", Place{})
-	inv.Clusters[0].Entry(&page, "en", false)
+	inv.Clusters[0].Entry(&page)
 	require.NotContains(t, page.String(), "hunter2")
 	s, problems := page.Load("x")
 	require.Empty(t, problems.String())

@@ -74,9 +74,6 @@ func (r *Regexp) ReplaceAllStringFunc(s string, with func(string) string) string
 	return r.compiled().ReplaceAllStringFunc(s, with)
 }
 
-// Split is that of regexp.Regexp.
-func (r *Regexp) Split(s string, n int) []string { return r.compiled().Split(s, n) }
-
 // String returns the pattern.
 func (r *Regexp) String() string { return r.compiled().String() }
 

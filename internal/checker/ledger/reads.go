@@ -263,10 +263,6 @@ func (r *reader) unowed(id sim.MsgID) {
 	if r.h.External != nil {
 		r.settle(r.h.External.Claim(r.group, id))
 	}
-	if wants := r.h.Groups[r.group].Wants; wants != nil && !wants(id) {
-		r.out.Owed++
-		r.release(filtered)
-	}
 	if k := r.h.Received(r.group, id); k > 0 && r.h.Deliveries[k-1].Part != workload.NoPart {
 		n := r.lanes.of(r.h.Deliveries[k-1].Part)
 		n.unowed = append(n.unowed, r.h.Deliveries[k-1].At)

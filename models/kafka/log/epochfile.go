@@ -45,7 +45,7 @@ func (l *Log) writeEpochsBehind() error {
 		return l.d.fail(err)
 	}
 	w.running = true
-	l.d.background(task{log: l, files: []*file{f}, done: func(err error) {
+	l.d.background(task{files: []*file{f}, done: func(err error) {
 		w.running = false
 		f.Close()
 		switch {

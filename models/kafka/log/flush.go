@@ -14,7 +14,6 @@ const slotMask = 1<<24 - 1
 
 // task is a chain of syncs that runs beside the broker's requests.
 type task struct {
-	log   *Log
 	files []*file
 	next  int
 	dir   string // directory to sync after the files, "" = none
@@ -86,7 +85,7 @@ func (l *Log) flushBehind(target int64, snapshot *file) {
 		files = append([]*file{snapshot}, files...)
 	}
 	generation := l.flushes
-	l.d.background(task{log: l, files: files, dir: dir, done: func(err error) {
+	l.d.background(task{files: files, dir: dir, done: func(err error) {
 		if err != nil {
 			l.d.fail(err)
 			return
@@ -121,7 +120,7 @@ func (l *Log) FlushBackground(done func(err error)) {
 	}
 	target, generation := l.end, l.flushes
 	files, dir := l.unflushed(target + 1)
-	l.d.background(task{log: l, files: files, dir: dir, done: func(err error) {
+	l.d.background(task{files: files, dir: dir, done: func(err error) {
 		if err == nil && l.flushes == generation {
 			l.recovery = max(l.recovery, target)
 			l.flushedAt = int64(l.d.w.Now() / sim.Millisecond)

@@ -39,7 +39,6 @@ var completed = sync.OnceValue(func() *models.Table {
 var table = models.Table{
 	Model:   "kafka",
 	Default: "3.9",
-	Stream:  "topic",
 	Versions: []models.VersionLine{
 		{Name: "0.10", Last: "0.10.2.2", Doc: "followers truncate to the high watermark; unclean leader election is enabled by default"},
 		{Name: "2.4", Last: "2.4.1", Doc: "uses leader epochs; the leader writes ISR changes to ZooKeeper; the session timeout is 6 s"},

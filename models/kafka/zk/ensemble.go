@@ -21,8 +21,6 @@ type Config struct {
 	SyncLimit int
 	// Boot is the time from the start of the process to its service.
 	Boot sim.Range
-	// Disk is the host's disk that holds the transaction log.
-	Disk int
 }
 
 // DefaultConfig is zoo_sample.cfg: ticks of 2 s, initLimit 10, syncLimit 5. The boot time is that
@@ -40,7 +38,6 @@ func DefaultConfig() Config {
 // programs and looks at them; no server asks it for anything but its configuration.
 type Ensemble struct {
 	cfg   Config
-	w     *sim.World
 	hosts []*sim.Host
 
 	// Elections counts leaders that were established, Expired the sessions that timed out.
@@ -54,7 +51,7 @@ type Ensemble struct {
 
 // Install puts one server on each host, with ids 1..N in order. Nothing runs before Start.
 func Install(w *sim.World, hosts []*sim.Host, cfg Config) *Ensemble {
-	e := &Ensemble{cfg: cfg, w: w, truth: invariants.NewEnsemble(w), hosts: hosts, clientOf: map[int64]*sim.Host{}}
+	e := &Ensemble{cfg: cfg, truth: invariants.NewEnsemble(w), hosts: hosts, clientOf: map[int64]*sim.Host{}}
 	for i, h := range hosts {
 		id := serverID(i + 1)
 		h.Install(ServiceName, cfg.Boot, func() sim.Program { return newServer(e, id) })

@@ -49,7 +49,7 @@ func newServer(e *Ensemble, id serverID) *server { return &server{e: e, id: id} 
 // Boot loads the tree from the log and looks for a leader (QuorumPeer.loadDataBase, start).
 func (s *server) Boot(p *sim.Proc) {
 	s.p = p
-	s.fs = p.FS(s.e.cfg.Disk)
+	s.fs = p.FS(0)
 	s.phase = p.Rand("zk-tick").Range(0, s.e.cfg.TickTime-1)
 	s.watches = newWatchManager()
 	s.bySession = map[int64]*clientConn{}

@@ -28,11 +28,10 @@ import (
 // Cluster is what all nodes share: who they are and how they are configured. All incarnations of all
 // nodes read the same one.
 type Cluster struct {
-	Hosts   []*sim.Host // node i is Hosts[i]; the order of names
-	Pool    *wire.Pool
-	Rules   Rules
-	Service string // the name of the node's program on its host; "" = "server"
-	Stats   *stats.Stats
+	Hosts []*sim.Host // node i is Hosts[i]; the order of names
+	Pool  *wire.Pool
+	Rules Rules
+	Stats *stats.Stats
 
 	force   map[int]bool   // nodes whose next boot is forced
 	shelves []osiris.Shelf // by node

@@ -35,7 +35,6 @@ func Table() *models.Table { return &table }
 var table = models.Table{
 	Model:   "rabbitmq",
 	Default: "3.12",
-	Stream:  "queue",
 	// A line's Last is the newest patch that has what the line is known for: the double debit of mirrors
 	// (quirk double-mirror-debit) was measured on 3.10.8 and is gone in 3.10.25.
 	Versions: []models.VersionLine{

@@ -199,10 +199,9 @@ func tailSize(persistent bool) int {
 // stored is a decoded message.
 type stored struct {
 	Route
-	id         uint64
-	mode       uint8
-	persistent bool
-	body       sim.Ref
+	id   uint64
+	mode uint8
+	body sim.Ref
 }
 
 // decode reads a stored message; ok is false if the bytes are not exactly one.
@@ -219,7 +218,6 @@ func decode(r *reader, n int64) (m stored, ok bool) {
 	m.id = getID(r.bytes(idSize))
 	switch end - r.off {
 	case int64(len(termTrue)):
-		m.persistent = true
 		return m, r.literal(termTrue, end)
 	case int64(len(termFalse)):
 		return m, r.literal(termFalse, end)

@@ -57,11 +57,9 @@ func newQueue(v *Vhost, name string, durable bool) *Queue {
 // Delivery is a message on its way out.
 type Delivery struct {
 	Seq, ID     uint64
-	Tag         uint64 // of the publish; 0 after a recovery
 	Body        sim.Ref
 	*Route      // never to be changed
 	Mode        uint8
-	Persistent  bool
 	Redelivered bool  // it was delivered before
 	Expiry      int64 // as of Message
 }
@@ -296,8 +294,8 @@ func (q *Queue) Drop(ack bool) (seq, id uint64, ok bool) {
 }
 
 func (q *Queue) delivery(seq uint64, e *entry) Delivery {
-	return Delivery{Seq: seq, ID: e.id, Tag: e.tag, Body: e.body, Route: &q.v.routes.list[e.route], Mode: e.mode,
-		Persistent: e.flags&fPersistent != 0, Redelivered: e.flags&fDelivered != 0, Expiry: q.expiry(e)}
+	return Delivery{Seq: seq, ID: e.id, Body: e.body, Route: &q.v.routes.list[e.route], Mode: e.mode,
+		Redelivered: e.flags&fDelivered != 0, Expiry: q.expiry(e)}
 }
 
 // pageIn takes the time to read a body that is on disk only (vq, read_msg). The model still has the body, so it reads only

@@ -165,7 +165,6 @@ func (c *Consumer) Reading(partition int32) (r Reading, ok bool) {
 
 // Subscription is how a consumer subscribes.
 type Subscription struct {
-	Expression string
 	// Pops says that it pops messages, and owns no queue.
 	Pops               bool
 	Orderly, Broadcast bool
@@ -173,7 +172,7 @@ type Subscription struct {
 
 // Subscription returns how the consumer subscribes.
 func (c *Consumer) Subscription() Subscription {
-	return Subscription{Expression: c.cfg.Expression, Pops: c.pops.on, Orderly: c.cfg.orderly, Broadcast: c.cfg.broadcast}
+	return Subscription{Pops: c.pops.on, Orderly: c.cfg.orderly, Broadcast: c.cfg.broadcast}
 }
 
 // Source returns the broker of a group that the consumer's route names first, or nil.

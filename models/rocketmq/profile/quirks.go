@@ -7,9 +7,7 @@ var everywhere = []models.QuirkRange{{}}
 func until(version string) []models.QuirkRange { return []models.QuirkRange{{Until: version}} }
 func since(version string) []models.QuirkRange { return []models.QuirkRange{{Since: version}} }
 
-func classic(since, until string) []models.QuirkRange {
-	return []models.QuirkRange{{Since: since, Until: until, Key: "mode", Value: "classic"}}
-}
+var classic = []models.QuirkRange{{Key: "mode", Value: "classic"}}
 
 func controller(since, until string) []models.QuirkRange {
 	return []models.QuirkRange{{Since: since, Until: until, Key: "mode", Value: "controller"}}
@@ -21,11 +19,11 @@ var quirks = []models.Quirk{
 	{Name: "inflated-slave-offset", Where: everywhere, Source: "#3015, #3016, #1155; HAConnection.java",
 		Doc: "A slave that is ahead of its restarted master is counted as having messages it never received, so a SYNC_MASTER acknowledges them without " +
 			"replicating them."},
-	{Name: "stale-offset-sync", Where: classic("", ""), Source: "#1094; SlaveSynchronize.java",
+	{Name: "stale-offset-sync", Where: classic, Source: "#1094; SlaveSynchronize.java",
 		Doc: "When a master comes back online, its stale consumer offsets overwrite the newer ones on its slave, so restarted consumers receive duplicates."},
-	{Name: "ha-stuck-below-min", Fixed: true, Where: classic("", ""), Source: "#3388",
+	{Name: "ha-stuck-below-min", Fixed: true, Where: classic, Source: "#3388",
 		Doc: "A slave that was offline for longer than the retention time never catches up."},
-	{Name: "blank-slave-newest-file", Where: classic("", ""), Source: "#3661, #9580",
+	{Name: "blank-slave-newest-file", Where: classic, Source: "#3661, #9580",
 		Doc: "An empty slave replicates only from the newest CommitLog file onwards."},
 	{Name: "fsync-error-ignored", Where: until("5.3.4"), Source: "#2706, #5235, #9713; MappedFile.flush",
 		Doc: "A failed fsync is treated as successful, so a message that got SEND_OK with SYNC_FLUSH can be lost in a power failure."},

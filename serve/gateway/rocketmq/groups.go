@@ -12,7 +12,6 @@ import (
 
 // group is what the gateway knows of a consumer group.
 type group struct {
-	name       string
 	broadcasts bool
 	orderly    bool
 	subscribed map[string]bool                 // the topics that a heartbeat has named
@@ -26,7 +25,7 @@ type group struct {
 func (g *Gateway) group(name string) *group {
 	x := g.groups[name]
 	if x == nil {
-		x = &group{name: name, subscribed: map[string]bool{}, filters: map[string][]*subscription{},
+		x = &group{subscribed: map[string]bool{}, filters: map[string][]*subscription{},
 			registered: map[int]map[string]registration{}, configs: map[string]*groupConfig{},
 			modes: map[[2]string]requestMode{}, read: map[int]*meter{}}
 		g.groups[name] = x

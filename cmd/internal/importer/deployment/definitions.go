@@ -166,9 +166,9 @@ func (b *Definitions) RulesOtherHost(p *Policy, q *Queue, kind string) bool {
 
 // PolicyItems are the settings that policies give a queue: of a limit that both the policy and the operator's set, the
 // lower value (rabbit_policies:merge_policy_value).
-func (b *Definitions) PolicyItems(q *Queue, kind string) (out source.Items, name string) {
+func (b *Definitions) PolicyItems(q *Queue, kind string) (out source.Items) {
 	if p := PolicyFor(b.Policies, q, kind); p != nil {
-		out, name = slices.Clone(p.Items), p.Name
+		out = slices.Clone(p.Items)
 	}
 	if p := PolicyFor(b.Operator, q, kind); p != nil {
 		for _, it := range p.Items {
@@ -182,9 +182,6 @@ func (b *Definitions) PolicyItems(q *Queue, kind string) (out source.Items, name
 				*own = it
 			}
 		}
-		if name == "" {
-			name = p.Name
-		}
 	}
-	return out, name
+	return out
 }
