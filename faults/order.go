@@ -3,6 +3,7 @@ package faults
 import (
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -105,7 +106,7 @@ func (in *Injector) Lift(hosts []string, done func(n int)) {
 	in.at(in.w.Now(), func() {
 		n := 0
 		for _, x := range slices.Clone(in.active) {
-			if len(hosts) == 0 || slices.ContainsFunc(hosts, func(h string) bool { return slices.Contains(x.win.Hosts, h) }) {
+			if len(hosts) == 0 || sliceutil.Overlap(hosts, x.win.Hosts) {
 				in.undo(x)
 				n++
 			}

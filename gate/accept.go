@@ -8,6 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/base/textfile"
 )
 
@@ -78,7 +79,7 @@ func (c *Comparison) Enforce(accepted Accepted, failOnLoss bool) {
 	shared := c.findSharedLines()
 	isListed := func(line string) bool {
 		forms := slices.Concat(c.listForms(line), c.listForms(cmp.Or(shared[line], line)), c.listForms(cmp.Or(c.formerLines[line], line)))
-		return slices.ContainsFunc(forms, func(form string) bool { return slices.Contains(accepted, form) })
+		return sliceutil.Overlap(forms, accepted)
 	}
 
 	c.Missing = slices.DeleteFunc(c.Missing, func(r Run) bool { return isListed(r.removal()) })

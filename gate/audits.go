@@ -9,6 +9,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -335,7 +336,7 @@ func (p *clusterPair) report(problem Problem, keys []Difference) {
 func (p *clusterPair) compareFacts(without, with *auditedCluster, class Class) {
 	for _, f := range with.Findings {
 		isKnown := func(o auditrecord.Finding) bool {
-			return o.ID == f.ID && (p.unrecorded || !slices.ContainsFunc(f.Checks, func(id string) bool { return !slices.Contains(o.Checks, id) }))
+			return o.ID == f.ID && (p.unrecorded || sliceutil.ContainsAll(o.Checks, f.Checks))
 		}
 		// The first format has no hosts, and does not say which findings were simulated.
 		if len(f.Failures) > 0 || (len(with.Hosts) == 0 && f.ID != "no-volume") {
@@ -348,7 +349,7 @@ func (p *clusterPair) compareFacts(without, with *auditedCluster, class Class) {
 		}
 
 		known := without.Record.Subjects[f.ID] // nil in audits before 0.6.0
-		further := slices.DeleteFunc(slices.Clone(with.Record.Subjects[f.ID]), func(name string) bool { return slices.Contains(known, name) })
+		further := sliceutil.Without(with.Record.Subjects[f.ID], known)
 		if !slices.ContainsFunc(without.Findings, isKnown) {
 			why := locate(cmp.Or(abridge(f.Effects, "; "), f.Title), f.Places...)
 			p.report(Problem{Class: class, Failures: []string{f.ID}, Why: why, at: cmp.Or(f.Places...).Short()}, nil)

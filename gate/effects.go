@@ -8,6 +8,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 )
@@ -69,7 +70,7 @@ func (p *clusterPair) weigh(e auditrecord.Effect, own, other *auditedCluster, ki
 	}
 
 	for _, event := range events {
-		if slices.ContainsFunc(other.Record.Servers[event.ID], func(host string) bool { return slices.Contains(own.Record.Servers[e.Failure], host) }) &&
+		if sliceutil.Overlap(other.Record.Servers[event.ID], own.Record.Servers[e.Failure]) &&
 			familyOf(event.ID) == familyOf(e.Failure) {
 			most = max(most, p.weighAgainst(e, own, other, kind, event))
 		}

@@ -107,7 +107,7 @@ func (c Cure) Plus(more ...Cure) Cure {
 			if m.parts == nil {
 				m.parts = []Cure{m}
 			}
-			added := slices.DeleteFunc(slices.Clone(m.Set), func(change string) bool { return slices.Contains(c.Set, change) })
+			added := sliceutil.Without(m.Set, c.Set)
 			c.Set, c.parts, c.Together = slices.Concat(c.Set, added), slices.Concat(c.parts, m.parts), c.Together || m.Together
 			c.Companion, c.UpgradesClients = cmp.Or(c.Companion, m.Companion), c.UpgradesClients || m.UpgradesClients
 			c.Drops, c.Supersedes = c.Drops || m.Drops, slices.Concat(c.Supersedes, m.Supersedes)
@@ -141,7 +141,7 @@ func (c Cure) Only(set []string) Cure {
 	}
 	c.RaisesLimit, c.Detections = false, nil
 	for _, part := range c.parts {
-		if slices.ContainsFunc(part.Set, func(change string) bool { return slices.Contains(set, change) }) {
+		if sliceutil.Overlap(part.Set, set) {
 			c.RaisesLimit, c.Detections = c.RaisesLimit || part.RaisesLimit, append(c.Detections, part.Detections...)
 			ids = append(ids, part.ID)
 			add(&tradeOffs, part.TradeOff)
@@ -161,7 +161,7 @@ func (c Cure) Only(set []string) Cure {
 // Leading returns the Cure with the trade-offs of some of its changes before the others.
 func (c Cure) Leading(set []string) Cure {
 	leads := func(part Cure) bool {
-		return slices.ContainsFunc(part.Set, func(change string) bool { return slices.Contains(set, change) })
+		return sliceutil.Overlap(part.Set, set)
 	}
 	c.parts = slices.Concat(sliceutil.Filter(c.parts, leads), slices.DeleteFunc(slices.Clone(c.parts), leads))
 	return c.Only(c.Set)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 )
@@ -278,7 +279,7 @@ func isPartial(r *result.Result, in *result.Incident) bool {
 			partitions, clients = append(partitions, o.Partitions...), append(clients, o.Clients...)
 		}
 	}
-	return len(sortedSet(partitions)) < in.PartitionsOf || (in.Side == result.WriteSide && len(sortedSet(clients)) < in.ClientsOf)
+	return len(sliceutil.SortedSet(partitions)) < in.PartitionsOf || (in.Side == result.WriteSide && len(sliceutil.SortedSet(clients)) < in.ClientsOf)
 }
 
 // hosts are the role lanes, in order of first appearance.

@@ -3,6 +3,7 @@ package report
 import (
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -48,11 +49,8 @@ func (l language) steps(list []result.Step) []result.Step {
 	return edited(list, func(s *result.Step) { s.Detail = l.in(s.DetailText()) })
 }
 
-func (l language) eachOf(texts []result.Text) (list []string) {
-	for _, text := range texts {
-		list = append(list, l.in(text))
-	}
-	return list
+func (l language) eachOf(texts []result.Text) []string {
+	return sliceutil.Map(texts, l.in)
 }
 
 // edited returns a copy of a list with every item edited.

@@ -86,7 +86,7 @@ func hasWorstSeeds(a result.Advice) bool {
 }
 
 func (l language) titleReruns(a result.Advice) string {
-	seeds := slices.DeleteFunc(slices.Clone(a.Seeds), func(seed uint64) bool { return slices.Contains(a.LightSeeds, seed) })
+	seeds := sliceutil.Without(a.Seeds, a.LightSeeds)
 	switch len(seeds) {
 	case 0: // an early release did not record them
 		return l.say(labelWhatIf)
@@ -243,10 +243,7 @@ func (reruns *rerunTable) grid(quote func(string) string) *layout.Table {
 		g.Columns = append(g.Columns, column{Title: quote(title), Right: i > 0})
 	}
 	for _, row := range reruns.Rows {
-		var texts []string
-		for _, text := range row.Cells {
-			texts = append(texts, quote(text))
-		}
+		texts := sliceutil.Map(row.Cells, quote)
 		g.Rows = append(g.Rows, layout.Row(texts...))
 	}
 	return g

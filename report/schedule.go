@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/result"
 )
@@ -92,11 +93,7 @@ func (s *scheduled) add(system string, windows []result.Fault) {
 	var hosts []string
 	var starts []result.Number
 	for _, w := range windows {
-		for _, host := range w.Hosts { // in the scenario's order, which is that of a rolling restart
-			if !slices.Contains(hosts, host) {
-				hosts = append(hosts, host)
-			}
-		}
+		hosts = sliceutil.AppendNew(hosts, w.Hosts...) // in the scenario's order, which is that of a rolling restart
 		starts = append(starts, w.From)
 		s.rolling = s.rolling || (w.Name == "do restart" && len(w.Hosts) > 1)
 	}
@@ -104,13 +101,9 @@ func (s *scheduled) add(system string, windows []result.Fault) {
 	if first := windows[0]; !first.To.IsNever() {
 		length = first.To - first.From
 	}
-	s.systems, s.times = append(s.systems, system), max(s.times, len(sortedSet(starts)))
+	s.systems, s.times = append(s.systems, system), max(s.times, len(sliceutil.SortedSet(starts)))
 	s.starts, s.lengths = append(s.starts, windows[0].From), append(s.lengths, length)
-	s.hosts = sortedSet(append(s.hosts, strings.Join(hosts, "+")))
-}
-
-func sortedSet[T cmp.Ordered](list []T) []T {
-	return slices.Compact(slices.Sorted(slices.Values(list)))
+	s.hosts = sliceutil.SortedSet(append(s.hosts, strings.Join(hosts, "+")))
 }
 
 // scheduledText is "kill primary (broker-1) at 12 s for 30 s".

@@ -8,6 +8,7 @@ import (
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
@@ -19,7 +20,7 @@ import (
 const maxCells = 500
 
 // caseKeys are the keys of the top level that a case may change. The others hold for the whole file.
-var caseKeys = append(minus(topKeys, []string{"name", "teaches", "seeAlso", "assumed", "zones"}), "only")
+var caseKeys = append(sliceutil.Without(topKeys, []string{"name", "teaches", "seeAlso", "assumed", "zones"}), "only")
 
 var showWords = []string{string(result.ShowDowntime), string(result.ShowLoss), string(result.ShowRate), string(result.ShowLatency), string(result.ShowTraffic)}
 
@@ -27,7 +28,9 @@ var showWords = []string{string(result.ShowDowntime), string(result.ShowLoss), s
 func (s *Scenario) CaseNames() []string { return s.root.get("cases").names() }
 
 // DefaultCaseNames is CaseNames without the cases that run only on request.
-func (s *Scenario) DefaultCaseNames() []string { return minus(s.CaseNames(), s.listOnRequest()) }
+func (s *Scenario) DefaultCaseNames() []string {
+	return sliceutil.Without(s.CaseNames(), s.listOnRequest())
+}
 
 func (s *Scenario) listOnRequest() (names []string) {
 	d := &decoder{sources: s.sources} // checkCaseKeys reports the problems
@@ -123,7 +126,7 @@ func (d *decoder) checkCaseKeys(p *pair, systems []string) bool {
 	o.done()
 
 	own := o.n.get("systems")
-	if own != nil && (own.kind != mapping || len(minus(own.names(), systems)) > 0) {
+	if own != nil && (own.kind != mapping || len(sliceutil.Without(own.names(), systems)) > 0) {
 		o.fail("systems", "can change only the systems of the top level (%s); to run some of them, write only: [A, B]", strings.Join(systems, ", "))
 		return false
 	}
@@ -147,7 +150,7 @@ func (s *Scenario) caseOf(name string) *Scenario {
 		base = base.without("streams")
 	}
 	if short := base.get("workload"); short != nil && own.get("streams") != nil {
-		base = base.put("workload", short.without(minus(countKeys, own.get("workload").names())...))
+		base = base.put("workload", short.without(sliceutil.Without(countKeys, own.get("workload").names())...))
 	}
 
 	if byModel, systems := p.value.get("models"), base.get("systems"); byModel != nil && systems != nil {
@@ -256,7 +259,7 @@ func (s *Scenario) warnOfDroppedLoad(d *decoder, base, own *node, path string) {
 	if streams == nil || s.root.get("workload") == nil {
 		return
 	}
-	for _, key := range minus(countKeys, append(short.names(), "producerRate")) { // streams always state their own rates
+	for _, key := range sliceutil.Without(countKeys, append(short.names(), "producerRate")) { // streams always state their own rates
 		if dropped := base.get("workload").find(key); dropped != nil {
 			d.warn(streams.at, path+".streams", "drops the top-level workload.%s (line %d); "+
 				"write it into these streams to keep it, and confirm with `workload: {%s: null}`", key, dropped.at.Line, key)

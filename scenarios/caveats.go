@@ -7,6 +7,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/credential"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -78,11 +79,7 @@ func (sys *System) ignores(section models.Section, e models.Entry) bool {
 }
 
 func rawList(words []string) i18n.Text {
-	texts := make([]i18n.Text, len(words))
-	for i, word := range words {
-		texts[i] = i18n.Raw(word)
-	}
-	return i18n.List(texts)
+	return i18n.List(sliceutil.Map(words, i18n.Raw))
 }
 
 // notSimulated reads the names of the settings that the real cluster has and the scenario leaves out.

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/result"
 )
@@ -32,7 +33,7 @@ func (s *System) static(sel faults.Selector) (hosts []string, known bool) {
 			if !ok {
 				return nil, false
 			}
-			add = minus(s.data(), inner)
+			add = sliceutil.Without(s.data(), inner)
 		case t.Word == "all":
 			add = s.Hosts
 		case t.Word == "brokers":
@@ -46,13 +47,9 @@ func (s *System) static(sel faults.Selector) (hosts []string, known bool) {
 		default:
 			return nil, false
 		}
-		hosts = append(hosts, minus(add, hosts)...)
+		hosts = append(hosts, sliceutil.Without(add, hosts)...)
 	}
 	return hosts, true
-}
-
-func minus(list, gone []string) []string {
-	return slices.DeleteFunc(slices.Clone(list), func(h string) bool { return slices.Contains(gone, h) })
 }
 
 // matches checks that a fault hits somebody in every system that it concerns.
@@ -73,7 +70,7 @@ func (c *schedule) matches(o *object, f *faults.Spec, a *action) {
 		case len(f.Between) == 2:
 			x, known := s.static(f.Between[0])
 			y, known2 := s.static(f.Between[1])
-			if known && known2 && len(minus(y, x)) == 0 {
+			if known && known2 && len(sliceutil.Without(y, x)) == 0 {
 				o.failFor(s, "between", "both sides contain the same hosts")
 			}
 		case len(f.Groups) > 0:
@@ -95,7 +92,7 @@ func (c *schedule) matchesSelector(o *object, f *faults.Spec, a *action, s *Syst
 		o.failFor(s, "mode", "%d hosts are too few to select a minority", n)
 	case f.Mode == faults.Fixed && f.Value > n:
 		o.failFor(s, "value", "exceeds the number of selected hosts (%d)", n)
-	case a.target == byCut && (f.Mode == faults.One || f.Mode == faults.All) && len(minus(s.Hosts, hosts)) == 0:
+	case a.target == byCut && (f.Mode == faults.One || f.Mode == faults.All) && len(sliceutil.Without(s.Hosts, hosts)) == 0:
 		o.failFor(s, "selector", "%s selects every server, so none is left on the other side of the network partition", quoted(f.Selector.Text))
 	}
 	for _, w := range []struct{ process, prefix string }{{"zookeeper", "zk-"}, {"namesrv", "namesrv-"}} {
@@ -115,7 +112,7 @@ func (c *schedule) disjoint(o *object, f *faults.Spec, s *System) {
 			if !known {
 				return
 			}
-			group = append(group, minus(hosts, group)...)
+			group = append(group, sliceutil.Without(hosts, group)...)
 		}
 		for _, h := range group {
 			if slices.Contains(seen, h) {

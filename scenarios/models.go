@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -110,7 +111,7 @@ func (c *schedule) listAddressed(n *node) []string {
 		return names
 	}
 
-	for _, name := range minus(c.names, names) {
+	for _, name := range sliceutil.Without(c.names, names) {
 		if slices.Contains(wanted, c.findModel(name)) {
 			names = append(names, name)
 		}
@@ -134,7 +135,7 @@ func (c *schedule) warnIfIdle(list *pair, only []string) {
 
 	for _, item := range list.value.items {
 		names := c.listAddressed(item)
-		if len(names) == 0 || len(minus(names, running)) < len(names) {
+		if len(names) == 0 || len(sliceutil.Without(names, running)) < len(names) {
 			return
 		}
 	}

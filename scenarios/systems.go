@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
@@ -80,7 +81,7 @@ func (e *entries) resolved(name string) *node {
 		e.done[name] = nil
 		return nil
 	case e.root.get(ref.text) == nil:
-		e.d.failHint(ref.at, path+".like", e.d.nearest(ref.text, minus(e.root.names(), []string{name})), "there is no system %s", quoted(ref.text))
+		e.d.failHint(ref.at, path+".like", e.d.nearest(ref.text, sliceutil.Without(e.root.names(), []string{name})), "there is no system %s", quoted(ref.text))
 		e.done[name] = nil
 		return nil
 	}

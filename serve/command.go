@@ -11,6 +11,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/credential"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -52,13 +53,7 @@ func Orders() []string { return []string{"kill", "stop", "pause", "power-loss", 
 
 // Actions returns all values of Command.Do.
 func Actions() []string {
-	all := append(Orders(), loseAck)
-	for _, name := range append(scenarios.ActionNames(), scenarios.OperationNames()...) {
-		if !slices.Contains(all, name) {
-			all = append(all, name)
-		}
-	}
-	return all
+	return sliceutil.AppendNew(append(Orders(), loseAck), append(scenarios.ActionNames(), scenarios.OperationNames()...)...)
 }
 
 // ParseCommand reads the text of a command. Its keys are checked when a cluster receives it.

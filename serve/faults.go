@@ -7,6 +7,7 @@ import (
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
@@ -200,11 +201,8 @@ func (s *stage) translate(spec *faults.Spec) *faults.Spec {
 	return &out
 }
 
-func (s *stage) selectors(list []faults.Selector) (out []faults.Selector) {
-	for _, sel := range list {
-		out = append(out, s.selector(sel))
-	}
-	return out
+func (s *stage) selectors(list []faults.Selector) []faults.Selector {
+	return sliceutil.Map(list, s.selector)
 }
 
 func (s *stage) selector(sel faults.Selector) faults.Selector {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/internal/checker/autopsy"
 	"github.com/mqsim/mqsim/internal/checker/impact"
@@ -65,7 +66,7 @@ func (s *stage) problems(r *result.Result) []result.Objection {
 
 func (s *stage) notAllowed(all []result.Harm) (harms []result.Harm) {
 	for _, h := range all {
-		others := slices.DeleteFunc(slices.Clone(h.Partitions), func(name string) bool { return slices.Contains(s.lossAllowed, name) })
+		others := sliceutil.Without(h.Partitions, s.lossAllowed)
 		if len(others) > 0 || len(h.Partitions) == 0 {
 			harms = append(harms, h)
 		}

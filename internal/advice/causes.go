@@ -120,7 +120,7 @@ func rank(m models.Cure) int {
 func (c cause) isAddressedBy(m models.Cure) bool {
 	leavesDefect := c.quirk != "" && changes(m, "version")
 	declared := slices.Concat(m.Needs, m.Causes)
-	isDeclared := slices.ContainsFunc(c.words, func(word string) bool { return slices.Contains(declared, word) })
+	isDeclared := sliceutil.Overlap(c.words, declared)
 	forbids := slices.ContainsFunc(m.Set, func(change string) bool { return slices.Contains(c.allowedBy, spelling.Parse(change).Name) })
 	return isAgainst(m, c.figure) && (changes(m, c.setting) || forbids || leavesDefect || isDeclared)
 }

@@ -6,6 +6,7 @@ import (
 	"unicode"
 
 	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -24,7 +25,7 @@ func EvadesSchedule(sc *scenarios.Scenario, sys, changed *scenarios.System, set 
 
 // KeepsBrokers reports whether the schedule of a system rules out further brokers.
 func KeepsBrokers(sc *scenarios.Scenario, sys *scenarios.System) bool {
-	return slices.ContainsFunc(listSingledOut(sc, sys), func(kind string) bool { return slices.Contains(brokerKinds, kind) })
+	return sliceutil.Overlap(listSingledOut(sc, sys), brokerKinds)
 }
 
 // sparesServers reports whether a changed system has more servers of a kind that the scenario singles out, or servers outside all zones.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -38,7 +39,7 @@ func sameSubscription(sc *scenarios.Scenario, sys *scenarios.System) models.Cure
 					tags = append(tags, strings.Fields(strings.ReplaceAll(asked(n), "||", " "))...)
 				}
 			}
-			all := strings.Join(slices.Compact(slices.Sorted(slices.Values(tags))), " || ")
+			all := strings.Join(sliceutil.SortedSet(tags), " || ")
 			if slices.Contains(tags, "*") {
 				all = "*"
 			}

@@ -166,7 +166,7 @@ func (t *table) tryAgainst(m models.Cure, f impact.Figure) bool {
 	m = t.complete(m)
 	rivals := []row{t.unchanged}
 	for _, r := range t.helpful {
-		if slices.ContainsFunc(r.Set, func(change string) bool { return slices.Contains(m.Set, change) }) {
+		if sliceutil.Overlap(r.Set, m.Set) {
 			rivals = append(rivals, r)
 		}
 	}

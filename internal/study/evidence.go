@@ -89,7 +89,7 @@ func quotedSystems(text result.Text) (systems []string) {
 
 // sharesScenario reports whether the card's scenario also has systems of other brokers, which a page may show instead.
 func (c *Card) sharesScenario(broker string) bool {
-	others := slices.DeleteFunc(slices.Clone(Brokers), func(b string) bool { return slices.Contains(c.BrokersAmong(broker), b) })
+	others := sliceutil.Without(Brokers, c.BrokersAmong(broker))
 	return len(others) > 0 && len(systemsOf(c.Scenario, others)) > 0
 }
 

@@ -7,6 +7,7 @@ import (
 	"sync"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -23,11 +24,7 @@ var figureName = regexp.MustCompile(`\{(?:([a-z0-9-]+)/)?([a-z0-9.-]+)\.([a-z0-9
 func Figures() []Figure {
 	var out []Figure
 	for _, c := range Cards() {
-		for _, f := range c.Figures() {
-			if !slices.Contains(out, f) {
-				out = append(out, f)
-			}
-		}
+		out = sliceutil.AppendNew(out, c.Figures()...)
 	}
 	return out
 }

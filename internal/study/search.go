@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/study/search"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
@@ -94,10 +95,7 @@ func Search(sentence string, tables []*models.Table) (near []Found, sure bool) {
 
 // searchable returns the answer without the figures of the run.
 func (c *Card) searchable() result.Text {
-	var texts []result.Text
-	for _, key := range append([]string{"answer", "practice"}, Brokers...) {
-		texts = append(texts, c.fields.text(key))
-	}
+	texts := sliceutil.Map(append([]string{"answer", "practice"}, Brokers...), c.fields.text)
 	return joinText(texts, " 0 ") // a number ends a phrase
 }
 

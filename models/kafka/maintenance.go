@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/kafka/wire"
 	"github.com/mqsim/mqsim/sim"
@@ -24,7 +25,7 @@ const (
 // reports it if the cluster is unreachable. The throttle stays afterwards, as it does until --verify is run.
 func (c *Cluster) throttle(t *topic, partition int, target []int32, rate string) {
 	present := t.replicas[partition]
-	brokers := slices.Compact(slices.Sorted(slices.Values(slices.Concat(present, target))))
+	brokers := sliceutil.SortedSet(slices.Concat(present, target))
 	for _, id := range brokers {
 		side := 1
 		if slices.Contains(present, id) {

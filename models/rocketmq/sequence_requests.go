@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/rocketmq/store"
 	"github.com/mqsim/mqsim/models/rocketmq/wire"
@@ -184,10 +185,7 @@ func (v *viewer) controlRequest(m any) models.Request {
 		if !slices.Contains(v.c.clients.Topics, m.Topic) {
 			break
 		}
-		var groups []string
-		for _, b := range m.Brokers {
-			groups = append(groups, addresses(b))
-		}
+		groups := sliceutil.Map(m.Brokers, addresses)
 		return models.Request{Kind: result.RequestMetadata, Detail: "route " + strings.Join(groups, "; ")}
 	case *wire.HeartbeatRequest:
 		return models.Request{Kind: result.RequestHeartbeat, Detail: "HEART_BEAT"}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/serve"
 	"github.com/mqsim/mqsim/serve/gateway"
 	"github.com/mqsim/mqsim/sim"
@@ -35,7 +36,7 @@ func (s single) crashesWorker(workers []string) bool {
 
 // hits reports whether the fault is aimed at one of some hosts.
 func (s single) hits(hosts []string) bool {
-	return slices.ContainsFunc(s.commands[0].Hosts, func(h string) bool { return slices.Contains(hosts, h) })
+	return sliceutil.Overlap(s.commands[0].Hosts, hosts)
 }
 
 const (

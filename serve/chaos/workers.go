@@ -7,6 +7,7 @@ import (
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/serve"
 	"github.com/mqsim/mqsim/serve/gateway"
 )
@@ -115,7 +116,7 @@ func crashed(windows []*faults.Window) (hosts []string) {
 
 // CrashedAny reports whether a fault has killed one of some hosts.
 func (o Observation) CrashedAny(hosts ...string) bool {
-	return slices.ContainsFunc(hosts, func(h string) bool { return slices.Contains(o.crashed, h) })
+	return sliceutil.Overlap(hosts, o.crashed)
 }
 
 // Crashes says how some runs have crashed the application, or that they have not.

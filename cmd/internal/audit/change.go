@@ -271,7 +271,7 @@ func (p *plan) findAcceptedCount(c change) string {
 // addsFaults reports whether the start-up checks find something in a changed cluster that they do not find in the plan's.
 func (p *plan) addsFaults(changed *importer.Cluster) bool {
 	known := p.Recheck()
-	return slices.ContainsFunc(changed.Recheck(), func(f importer.Fact) bool { return !slices.Contains(known, f) })
+	return !sliceutil.ContainsAll(known, changed.Recheck())
 }
 
 // changeFactor raises the replication factor of the topics that have a lower one.

@@ -5,6 +5,7 @@ import (
 	"strconv"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -182,7 +183,7 @@ func (p *plan) coordinatorFailures() (list []failure) {
 	// A server fails with its machine, unless that is the machine of a broker that fails anyway.
 	withMachine := func(id, host string, name result.Text, freezes bool) {
 		machine := p.machine(host)
-		if slices.ContainsFunc(p.victims, func(victim string) bool { return slices.Contains(machine, victim) }) {
+		if sliceutil.Overlap(p.victims, machine) {
 			return
 		}
 		if len(machine) > 1 {
@@ -243,7 +244,7 @@ func (p *plan) coordinatorMachineFailures(others []failure) (list []failure) {
 	for _, host := range p.hosts {
 		machine := p.machine(host)
 		covers := func(f failure) bool {
-			return len(f.faults) > 0 && !f.zone && !slices.ContainsFunc(machine, func(h string) bool { return !slices.Contains(f.faults[0].targets, h) })
+			return len(f.faults) > 0 && !f.zone && sliceutil.ContainsAll(f.faults[0].targets, machine)
 		}
 		if len(slices.DeleteFunc(slices.Clone(machine), storesMessages)) < 2 || slices.ContainsFunc(slices.Concat(others, list), covers) ||
 			slices.ContainsFunc(machine, storesMessages) {

@@ -27,10 +27,7 @@ func (s *study) findings() []auditrecord.Finding {
 	for _, x := range s.fixes {
 		out = append(out, s.fixFinding(x))
 	}
-	var planned []auditrecord.Finding
-	for _, x := range s.migrations {
-		planned = append(planned, s.fixFinding(x))
-	}
+	planned := sliceutil.Map(s.migrations, s.fixFinding)
 	known, _ := s.knownDefects()
 	for _, f := range slices.Concat(planned, s.unsolvedFindings(), known, p.latentFaults()) {
 		out = insertBySeverity(out, f)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/htmlframe"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 //go:embed page.tmpl
@@ -72,7 +73,7 @@ func drawZones(c *auditrecord.Cluster, v *view, t translator) (zones []zoneBox) 
 		box := &(*tier)[m]
 		box.Hosts = append(box.Hosts, hostBox{h.Name, h.Alias, t.in(h.Role)})
 		for i := range c.Findings {
-			fails := slices.ContainsFunc(c.Findings[i].Failures, func(id string) bool { return slices.Contains(h.Failures, id) })
+			fails := sliceutil.Overlap(c.Findings[i].Failures, h.Failures)
 			if fails && !slices.ContainsFunc(box.Findings, func(f findingView) bool { return f.Number == i+1 }) {
 				box.Findings = append(box.Findings, v.Findings[i])
 			}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -196,9 +197,6 @@ func abridged(list []result.Text) result.Text {
 	return i18n.List(list)
 }
 
-func raw(names []string) (texts []result.Text) {
-	for _, name := range names {
-		texts = append(texts, i18n.Raw(name))
-	}
-	return texts
+func raw(names []string) []result.Text {
+	return sliceutil.Map(names, i18n.Raw)
 }

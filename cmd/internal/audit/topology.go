@@ -8,6 +8,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -44,7 +45,7 @@ func (p *plan) brokers() []string {
 
 // allBrokersIn reports whether some hosts include all servers that store messages.
 func (p *plan) allBrokersIn(hosts []string) bool {
-	return !slices.ContainsFunc(p.brokers(), func(host string) bool { return !slices.Contains(hosts, host) })
+	return sliceutil.ContainsAll(hosts, p.brokers())
 }
 
 // machine returns a server and all that share its machine.

@@ -72,11 +72,8 @@ func (t translator) say(format i18n.Msg, args ...any) string {
 }
 func (t translator) in(text result.Text) string { return text.In(string(t)) }
 
-func (t translator) all(texts []result.Text) (out []string) {
-	for _, text := range texts {
-		out = append(out, t.in(text))
-	}
-	return out
+func (t translator) all(texts []result.Text) []string {
+	return sliceutil.Map(texts, t.in)
 }
 
 func (t translator) list(label i18n.Msg, items []auditrecord.Item) []section {

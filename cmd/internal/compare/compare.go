@@ -18,7 +18,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"slices"
 
 	"github.com/mqsim/mqsim/cmd/internal/audit"
 	"github.com/mqsim/mqsim/cmd/internal/compare/git"
@@ -27,6 +26,7 @@ import (
 	"github.com/mqsim/mqsim/gate"
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
@@ -56,7 +56,7 @@ type Options struct {
 
 // writesOnly reports whether each report has one of some formats.
 func (o *Options) writesOnly(formats ...string) bool {
-	return !slices.ContainsFunc(o.Formats, func(format string) bool { return !slices.Contains(formats, format) })
+	return sliceutil.ContainsAll(formats, o.Formats)
 }
 
 // Change is what the paths describe at the revision and in the work tree.

@@ -14,6 +14,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/startup"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -340,7 +341,7 @@ func (k *kafkaCluster) quorum(dedicated []*deployment.Machine) {
 func (k *kafkaCluster) combinedBrokers() []int {
 	var combined []int // positions among the brokers
 	for i, m := range k.brokers {
-		voter := !m.Items.Has("process.roles") && slices.ContainsFunc(m.Peers(), func(host string) bool { return slices.Contains(m.Hosts, host) })
+		voter := !m.Items.Has("process.roles") && sliceutil.Overlap(m.Peers(), m.Hosts)
 		if voter || strings.Contains(m.Items.Get("process.roles"), "controller") {
 			combined = append(combined, i)
 		}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/cmd/internal/verify/product"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -55,5 +56,5 @@ func clearHardware(sc *scenarios.Scenario) (sets []string) {
 			}
 		}
 	}
-	return slices.Compact(slices.Sorted(slices.Values(sets)))
+	return sliceutil.SortedSet(sets)
 }

@@ -6,6 +6,8 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 // Text is a sentence in English and, if it has a translation, in Chinese. In JSON it is {"en": ..., "zh": ...}, or
@@ -60,11 +62,7 @@ func List(texts []Text) Text {
 
 // Names enumerates names, which are not translated: "n1, n2 and n3".
 func Names(names []string) Text {
-	texts := make([]Text, len(names))
-	for i, name := range names {
-		texts[i] = Raw(name)
-	}
-	return List(texts)
+	return List(sliceutil.Map(names, Raw))
 }
 
 // Number formats a count with thousands separators, as both languages write it: "16,503".

@@ -1,7 +1,10 @@
 // Package sliceutil has the functions on slices that several packages need and that the standard library lacks.
 package sliceutil
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // Filter returns a new slice with the elements that keep accepts, or nil if it accepts none.
 func Filter[T any](list []T, keep func(T) bool) (kept []T) {
@@ -31,4 +34,33 @@ func Set[T comparable](list []T) map[T]bool {
 		set[v] = true
 	}
 	return set
+}
+
+// Map returns the result of f for each element, or nil if there are none.
+func Map[T, U any](list []T, f func(T) U) []U {
+	out := slices.Grow([]U(nil), len(list))
+	for _, v := range list {
+		out = append(out, f(v))
+	}
+	return out
+}
+
+// Without returns a copy of a list that lacks the elements of another.
+func Without[T comparable](list, other []T) []T {
+	return slices.DeleteFunc(slices.Clone(list), func(v T) bool { return slices.Contains(other, v) })
+}
+
+// Overlap reports whether two lists have an element in common.
+func Overlap[T comparable](a, b []T) bool {
+	return slices.ContainsFunc(a, func(v T) bool { return slices.Contains(b, v) })
+}
+
+// ContainsAll reports whether a list has each of the values.
+func ContainsAll[T comparable](list, values []T) bool {
+	return !slices.ContainsFunc(values, func(v T) bool { return !slices.Contains(list, v) })
+}
+
+// SortedSet returns the elements of a list in ascending order, each once.
+func SortedSet[T cmp.Ordered](list []T) []T {
+	return slices.Compact(slices.Sorted(slices.Values(list)))
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/result"
 )
@@ -117,7 +118,7 @@ func isOffline(in *result.Incident) bool {
 	for _, why := range in.Reasons {
 		rules := strings.Fields(why.Rule + " " + why.Because)
 		cutOff := why.Blocker == string(blocker.Partitioned) // such a replica can still have consumers
-		if !cutOff && slices.ContainsFunc(rules, func(id string) bool { return slices.Contains(OfflineRules, id) }) {
+		if !cutOff && sliceutil.Overlap(rules, OfflineRules) {
 			periods = append(periods, [2]result.Number{why.From, why.To})
 		}
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/result"
 )
@@ -86,7 +87,7 @@ func periods(in *result.Incident) [][2]result.Number {
 // sharesClients reports whether another incident affects the same subscriber, or one of the same producers.
 func (in incident) sharesClients(o *result.Incident) bool {
 	return o.Side == in.Side && o.Subscriber == in.Subscriber && (in.Side == result.ReadSide || len(in.Clients) == 0 ||
-		slices.ContainsFunc(o.Clients, func(name string) bool { return slices.Contains(in.Clients, name) }))
+		sliceutil.Overlap(o.Clients, in.Clients))
 }
 
 // comparable reports whether another incident is downtime of the same clients, or has waits that are not far shorter.

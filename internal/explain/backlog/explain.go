@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/models/workload"
@@ -137,7 +138,7 @@ func (l *lag) crashLoop(consumer int) blocker.Cause {
 func (l *lag) otherWork(consumers []int) blocker.Cause {
 	first := &l.h.Consumers[consumers[0]]
 	var all []attempt
-	for _, c := range slices.Compact(slices.Sorted(slices.Values(consumers))) {
+	for _, c := range sliceutil.SortedSet(consumers) {
 		for _, x := range l.busy {
 			all = append(all, endingIn(l.byConsumer[c], x.From, x.To-1)...)
 		}

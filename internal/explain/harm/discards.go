@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/ledger"
 	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/models/workload"
@@ -52,7 +53,7 @@ type erasedLog struct {
 func (f *facts) findInSync() map[string][]string {
 	all := map[string][]string{}
 	for _, c := range f.Trace.InSync {
-		all[c.Part] = slices.Compact(slices.Sorted(slices.Values(append(all[c.Part], c.Hosts...))))
+		all[c.Part] = sliceutil.SortedSet(append(all[c.Part], c.Hosts...))
 	}
 	return all
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/autopsy"
 	"github.com/mqsim/mqsim/internal/checker/ledger"
 	"github.com/mqsim/mqsim/models/blocker"
@@ -107,7 +108,7 @@ func (q *inquiry) wipedInSync(v ledger.Victim) blocker.Cause {
 		if c.Part != q.partition(v.Part) || len(c.Hosts) == 0 {
 			continue
 		}
-		if c.At <= q.acked(v.ID) || slices.ContainsFunc(c.Hosts, func(host string) bool { return slices.Contains(inSync, host) }) {
+		if c.At <= q.acked(v.ID) || sliceutil.Overlap(c.Hosts, inSync) {
 			inSync = c.Hosts
 			continue
 		}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/result"
@@ -48,8 +49,8 @@ func faultsOnHosts(why *result.Reason, windows []faults.Window) (names []string)
 // suspect returns the one fault that has hit the hosts of a reason, or else the one with which its incident began.
 func suspect(in *result.Incident, why *result.Reason, windows []faults.Window) string {
 	named := strings.Fields(why.Hosts)
-	hit := keep(windows, func(w faults.Window) bool {
-		return slices.ContainsFunc(hostsOf(w), func(host string) bool { return slices.Contains(named, host) })
+	hit := sliceutil.Filter(windows, func(w faults.Window) bool {
+		return sliceutil.Overlap(hostsOf(w), named)
 	})
 	if len(hit) > 0 {
 		windows = hit
@@ -57,7 +58,7 @@ func suspect(in *result.Incident, why *result.Reason, windows []faults.Window) s
 			return hit[0].Name
 		}
 	}
-	recent := keep(windows, func(w faults.Window) bool { return w.From >= timeOf(in.From-in.Idle)-sample.Reaction })
+	recent := sliceutil.Filter(windows, func(w faults.Window) bool { return w.From >= timeOf(in.From-in.Idle)-sample.Reaction })
 	if len(recent) > 0 && isOneFault(recent) && recent[0].From <= timeOf(in.From)+sample.Resolution {
 		return recent[0].Name
 	}
@@ -74,9 +75,9 @@ func Tell(r *result.Result, windows []faults.Window, describe func([]faults.Wind
 			if name == "" {
 				continue
 			}
-			own := keep(schedule.inForce(timeOf(from), timeOf(to)), func(w faults.Window) bool { return w.Name == name })
+			own := sliceutil.Filter(schedule.inForce(timeOf(from), timeOf(to)), func(w faults.Window) bool { return w.Name == name })
 			if len(own) == 0 {
-				own = keep(windows, func(w faults.Window) bool { return w.Name == name && w.From <= timeOf(to)+sample.Resolution })
+				own = sliceutil.Filter(windows, func(w faults.Window) bool { return w.Name == name && w.From <= timeOf(to)+sample.Resolution })
 			}
 			if len(own) > 0 {
 				texts = append(texts, describe(own))
@@ -139,15 +140,6 @@ func hostsOf(w faults.Window) []string {
 		return slices.Concat(w.Hosts, w.Op.Order)
 	}
 	return w.Hosts
-}
-
-func keep(windows []faults.Window, match func(faults.Window) bool) (kept []faults.Window) {
-	for _, w := range windows {
-		if match(w) {
-			kept = append(kept, w)
-		}
-	}
-	return kept
 }
 
 func timeOf(n result.Number) sim.Time { return sim.Time(n.Nanoseconds()) }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/base/interval"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -42,7 +43,7 @@ func (s *schedule) inForce(from, to sim.Time) []faults.Window {
 		s.add(max(earliest, s.to+sample.Resolution), latest)
 		s.to = to
 	}
-	return keep(s.found, func(w faults.Window) bool { return w.From <= latest })
+	return sliceutil.Filter(s.found, func(w faults.Window) bool { return w.From <= latest })
 }
 
 func (s *schedule) add(from, to sim.Time) {

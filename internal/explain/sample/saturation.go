@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/usage"
 	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/result"
@@ -79,13 +80,7 @@ func (s *saturation) consumerCause(w *sim.World, consumers []blocker.Client) blo
 
 // among returns the bottleneck among the saturated resources for which counts is true.
 func (s *saturation) among(w *sim.World, counts func(result.Resource) bool) blocker.Cause {
-	var some result.Resources
-	for _, r := range s.saturated() {
-		if counts(r) {
-			some = append(some, r)
-		}
-	}
-	limit, saturated := some.Limit()
+	limit, saturated := result.Resources(sliceutil.Filter(s.saturated(), counts)).Limit()
 	if !saturated {
 		return blocker.Cause{}
 	}

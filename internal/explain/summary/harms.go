@@ -164,10 +164,7 @@ func (s *share) word(r *result.Result, kind result.HarmKind) (line result.BlockL
 	if n := len(s.periods); n > maxNames {
 		times = i18n.Textf("in %d periods", n)
 	} else if n > 1 {
-		var list []result.Text
-		for _, p := range s.periods {
-			list = append(list, wordPeriod(p))
-		}
+		list := sliceutil.Map(s.periods, wordPeriod)
 		times = i18n.Textf("during %s", i18n.List(list))
 	} else if n == 1 && isOfAcks {
 		times = i18n.T("then")

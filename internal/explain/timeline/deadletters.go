@@ -34,7 +34,7 @@ func (b *builder) whyDeadLettered(subscriber string) (text i18n.Text) {
 		}
 	}
 	for _, reason := range deathReasons {
-		if streams := without(byReason[reason.name], unread); len(streams) > 0 {
+		if streams := sliceutil.Without(byReason[reason.name], unread); len(streams) > 0 {
 			text = i18n.Chain(also, text, i18n.Textf(reason.text, names(streams)))
 		}
 	}

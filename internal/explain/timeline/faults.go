@@ -63,7 +63,7 @@ func mergeHosts(windows []faults.Window) (merged []faults.Window) {
 func (b *builder) faultEnd(f *faults.Window, e entry) {
 	held := b.stillHeld(f)
 	free := *f
-	free.Hosts = without(f.Hosts, held)
+	free.Hosts = sliceutil.Without(f.Hosts, held)
 	if len(f.Sides) > 0 {
 		free.Hosts = f.Hosts
 	}
@@ -138,7 +138,7 @@ func (b *builder) stillHeld(f *faults.Window) (held []string) {
 			held = sliceutil.AppendNew(held, o.Hosts...) // every link between the sides of f may belong to it too
 			continue
 		}
-		held = sliceutil.AppendNew(held, without(f.Hosts, without(f.Hosts, o.Hosts))...)
+		held = sliceutil.AppendNew(held, sliceutil.Without(f.Hosts, sliceutil.Without(f.Hosts, o.Hosts))...)
 	}
 	return held
 }

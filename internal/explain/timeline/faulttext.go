@@ -203,7 +203,7 @@ func (b *builder) networkFault(f *faults.Window, s *faults.Spec, who i18n.Text) 
 	}
 	text := i18n.Pluralf(len(first), "network partition: %s is cut off from %s",
 		"network partition: %s are cut off from %s", who, others)
-	if bridge := without(b.run.HostsOf(runview.Broker), slices.Concat(first, second)); s.Shape == "bridge" && len(bridge) > 0 {
+	if bridge := sliceutil.Without(b.run.HostsOf(runview.Broker), slices.Concat(first, second)); s.Shape == "bridge" && len(bridge) > 0 {
 		return i18n.Textf("%s, but %s reaches both sides", text, names(bridge))
 	}
 	return text
@@ -221,13 +221,13 @@ func (b *builder) side(hosts []string, f *faults.Window) i18n.Text {
 // reports whether the text enumerates several hosts.
 func (b *builder) otherSide(first, second []string, f *faults.Window) (text i18n.Text, listed bool) {
 	servers := slices.Concat(b.run.HostsOf(runview.Broker), b.run.HostsOf(runview.Coordinator))
-	clients := without(second, servers)
+	clients := sliceutil.Without(second, servers)
 	switch {
-	case len(second) <= 2 || len(without(servers, slices.Concat(first, second))) > 0:
+	case len(second) <= 2 || len(sliceutil.Without(servers, slices.Concat(first, second))) > 0:
 		return b.side(second, f), len(second) > 1
 	case len(clients) > 0:
 		return i18n.T("all other servers and clients"), false
-	case len(without(first, servers)) == len(first):
+	case len(sliceutil.Without(first, servers)) == len(first):
 		return i18n.T("all servers"), false
 	}
 	return i18n.T("all other servers"), false

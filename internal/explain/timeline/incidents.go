@@ -85,11 +85,11 @@ func (b *builder) resumes(in *result.Incident) bool {
 // up on a backlog does not count.
 func continues(other, in *result.Incident) bool {
 	write, after := in.Side == result.WriteSide, in.To+result.Seconds(slack)
-	sameClients := other.Side == in.Side && other.Subscriber == in.Subscriber && (!write || intersect(other.Clients, in.Clients))
+	sameClients := other.Side == in.Side && other.Subscriber == in.Subscriber && (!write || sliceutil.Overlap(other.Clients, in.Clients))
 	holds := func(p [2]result.Number) bool {
 		return p[1] > after && ((other.Kind == result.Down && p[0] < after) || (write && p[0] < in.From))
 	}
-	return sameClients && intersect(other.Partitions, in.Partitions) &&
+	return sameClients && sliceutil.Overlap(other.Partitions, in.Partitions) &&
 		(holds([2]result.Number{other.From, other.To}) || slices.ContainsFunc(other.Occurrences, holds))
 }
 
@@ -97,7 +97,7 @@ func continues(other, in *result.Incident) bool {
 func spoils(h *result.Harm, in *result.Incident) bool {
 	unsafe := h.Kind == result.HarmLost || h.Kind == result.HarmDiscarded || h.Kind == result.HarmWeak
 	atEnd := h.First <= in.To+result.Seconds(slack) && h.Last >= in.To+result.Seconds(slack)
-	return atEnd && ((unsafe && in.Side == result.WriteSide) || h.DroppedAtOnce()) && (len(h.Partitions) == 0 || intersect(h.Partitions, in.Partitions))
+	return atEnd && ((unsafe && in.Side == result.WriteSide) || h.DroppedAtOnce()) && (len(h.Partitions) == 0 || sliceutil.Overlap(h.Partitions, in.Partitions))
 }
 
 // leaderless returns the partitions or broker groups of an incident that still have no working leader when it ends.

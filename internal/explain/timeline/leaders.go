@@ -394,9 +394,9 @@ func (b *builder) isrChanges(since sim.Time) {
 		if !known || s.At < since || len(s.Hosts) == 0 || isInternal(s.Partition) || b.leaders.changesNear(s.Partition, s.At) {
 			continue
 		}
-		hosts, joins := without(s.Hosts, old), true
+		hosts, joins := sliceutil.Without(s.Hosts, old), true
 		if len(hosts) == 0 {
-			hosts, joins = without(old, s.Hosts), false
+			hosts, joins = sliceutil.Without(old, s.Hosts), false
 		}
 		if len(hosts) == 0 {
 			continue

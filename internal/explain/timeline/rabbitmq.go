@@ -7,6 +7,7 @@ import (
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/runview"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
@@ -133,7 +134,7 @@ func (b *builder) mirrorSync(i int) i18n.Text {
 		if e.Kind != "sync-finished" || slices.ContainsFunc(b.run.Events[i+k:], goesOn) {
 			continue
 		}
-		pending = without(pending, []string{e.Partition})
+		pending = sliceutil.Without(pending, []string{e.Partition})
 		if len(pending) == 0 {
 			return i18n.Pluralf(len(queues), "the mirrors of %s are synchronised, which takes %s", "the mirrors of %s are synchronised, which takes up to %s",
 				names(queues), Length(result.Seconds(e.At-b.run.Events[i].At)))

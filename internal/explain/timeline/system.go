@@ -149,7 +149,7 @@ func (s *system) byStream(section models.Section, name string) string {
 	if len(values) < 2 {
 		return ""
 	}
-	values = without(values, []string{""})
+	values = sliceutil.Without(values, []string{""})
 	for i, value := range values {
 		values[i] = value + " (" + strings.Join(streams[value], ", ") + ")"
 	}

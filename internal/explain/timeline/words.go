@@ -101,23 +101,13 @@ func (b *builder) hosts(list []string) i18n.Text {
 	brokers := b.run.HostsOf(runview.Broker)
 	servers := slices.Concat(brokers, b.run.HostsOf(runview.Coordinator))
 	switch {
-	case len(list) <= maxNames || len(without(list, servers)) > 0:
-	case len(without(servers, list)) == 0:
+	case len(list) <= maxNames || len(sliceutil.Without(list, servers)) > 0:
+	case len(sliceutil.Without(servers, list)) == 0:
 		return i18n.T("all servers")
-	case len(list) == len(brokers) && len(without(brokers, list)) == 0:
+	case len(list) == len(brokers) && len(sliceutil.Without(brokers, list)) == 0:
 		return i18n.T("all brokers")
 	}
 	return names(list)
-}
-
-// without returns the items of list that are not in other.
-func without(list, other []string) []string {
-	return slices.DeleteFunc(slices.Clone(list), func(item string) bool { return slices.Contains(other, item) })
-}
-
-// intersect reports whether two lists have an item in common.
-func intersect(a, b []string) bool {
-	return slices.ContainsFunc(a, func(item string) bool { return slices.Contains(b, item) })
 }
 
 // Length formats a duration as reports do: 621 ms, 16.1 s, 153 s.

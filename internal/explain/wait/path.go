@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/criticalpath"
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/sim"
@@ -96,7 +97,7 @@ func ending(path []Stretch, x span) (last *Stretch) {
 // any fault on a host that it meets, so only a fault of a host that the span names counts.
 func passing(path []Stretch, x span) *Stretch {
 	for i, t := range path {
-		named := t.isAbout(x) || slices.ContainsFunc(x.Hosts(), func(host string) bool { return slices.Contains(t.Subjects, host) })
+		named := t.isAbout(x) || sliceutil.Overlap(x.Hosts(), t.Subjects)
 		if (t.End == criticalpath.Deadline || named) && t.takesMostOf(x) && t.To > x.To+retryLag {
 			return &path[i]
 		}

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/study"
 )
 
@@ -70,7 +71,7 @@ func (c Change) Apply(s *State) {
 }
 
 func (s *State) finish(names []string) {
-	s.Finished = slices.Compact(slices.Sorted(slices.Values(slices.Concat(s.Finished, names))))
+	s.Finished = sliceutil.SortedSet(slices.Concat(s.Finished, names))
 }
 
 // merge adds another state. Where both have a value, that of s stays, unless the other has a later miss or a later round.

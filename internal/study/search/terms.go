@@ -8,6 +8,8 @@ import (
 	"sync"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 //go:embed vocabulary.txt
@@ -166,7 +168,7 @@ func Restates(question, statement string) float64 {
 			return 0
 		}
 	}
-	different := func(words []string) float64 { return float64(len(slices.Compact(slices.Sorted(slices.Values(words))))) }
+	different := func(words []string) float64 { return float64(len(sliceutil.SortedSet(words))) }
 	sum := different(a) + different(b)
 	return 2 * (sum - different(slices.Concat(a, b))) / max(sum, 1)
 }

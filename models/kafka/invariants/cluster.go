@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models/kafka/wire"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -110,7 +111,7 @@ func (p *Partition) inSync(version int32, isr []int32) {
 		return
 	}
 	// An ISR that only grows was proposed by a leader; others come with an election, which may be unclean.
-	grows := len(p.isr) > 0 && !slices.ContainsFunc(p.isr, func(id int32) bool { return !slices.Contains(isr, id) })
+	grows := len(p.isr) > 0 && sliceutil.ContainsAll(isr, p.isr)
 	for _, r := range p.replicas {
 		if slices.Contains(isr, r.broker) && !slices.Contains(p.isr, r.broker) && r.end < p.committed {
 			if grows {
@@ -128,11 +129,8 @@ func (p *Partition) inSync(version int32, isr []int32) {
 }
 
 // hosts are the machines of brokers.
-func hosts(ids []int32) (names []string) {
-	for _, id := range ids {
-		names = append(names, host(id))
-	}
-	return names
+func hosts(ids []int32) []string {
+	return sliceutil.Map(ids, host)
 }
 
 func host(broker int32) string { return "broker-" + strconv.Itoa(int(broker)) }

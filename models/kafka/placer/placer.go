@@ -4,6 +4,7 @@ package placer
 import (
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -11,7 +12,7 @@ import (
 type Racks []string
 
 // Distinct returns the names of the racks, sorted.
-func (r Racks) Distinct() []string { return slices.Compact(slices.Sorted(slices.Values(r))) }
+func (r Racks) Distinct() []string { return sliceutil.SortedSet(r) }
 
 // members returns the IDs of the brokers of each rack, in the order of Distinct.
 func (r Racks) members() [][]int32 {

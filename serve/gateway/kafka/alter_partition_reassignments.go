@@ -1,10 +1,9 @@
 package kafka
 
 import (
-	"slices"
-
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models/kafka/metadata"
 	"github.com/mqsim/mqsim/models/kafka/wire"
 )
@@ -24,7 +23,7 @@ func (k *call) reassign(q *kmsg.AlterPartitionAssignmentsRequest) {
 			case s == nil || !s.Reassigning():
 				e = noReassignmentInProgress
 			default:
-				move.Replicas = slices.DeleteFunc(slices.Clone(s.Replicas), func(id int32) bool { return slices.Contains(s.Adding, id) })
+				move.Replicas = sliceutil.Without(s.Replicas, s.Adding)
 			}
 			if e == wire.None {
 				m.Parts, at = append(m.Parts, move), append(at, place{len(r.Topics), len(topic.Partitions)})

@@ -5,6 +5,7 @@ import (
 
 	"github.com/twmb/franz-go/pkg/kmsg"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models/kafka/broker"
 
 	"github.com/mqsim/mqsim/models/kafka/txn"
@@ -13,7 +14,7 @@ import (
 func (k *call) listTransactions(q *kmsg.ListTransactionsRequest) {
 	k.c.inspect(func(b *broker.Broker) {
 		r := kmsg.NewPtrListTransactionsResponse()
-		r.UnknownStateFilters = slices.DeleteFunc(slices.Clone(q.StateFilters), func(s string) bool { return slices.Contains(txn.States, s) })
+		r.UnknownStateFilters = sliceutil.Without(q.StateFilters, txn.States)
 		for _, d := range b.Transactions().List() {
 			switch {
 			case len(q.StateFilters) > 0 && !slices.Contains(q.StateFilters, d.State):

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 // This file derives from the settings of a server where it listens and where it keeps its data.
@@ -114,7 +115,7 @@ func (m *Machine) LocalStore() (store string, at source.Place) {
 		dir = cmp.Or(dir, &source.Item{Value: "~/store", At: m.At})
 	}
 	hosts := slices.DeleteFunc(m.Addresses(), func(a string) bool { return a == "" || a == "0.0.0.0" || source.Unset(a) })
-	hosts = slices.Compact(slices.Sorted(slices.Values(hosts)))
+	hosts = sliceutil.SortedSet(hosts)
 	if dir == nil || len(hosts) != 1 || source.Unset(dir.Value) || m.Count > 1 {
 		return "", source.Place{}
 	}

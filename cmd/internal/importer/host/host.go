@@ -17,6 +17,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
 	"github.com/mqsim/mqsim/cmd/internal/importer/work"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -119,7 +120,7 @@ func (h *Host) ReadServers(several bool) {
 	}
 	for _, f := range h.Written() {
 		if strings.Contains(f.Written.Text(), "apiVersion:") {
-			for _, doc := range source.Only(f.Written.YAML(), manifest.IsResource) {
+			for _, doc := range sliceutil.Filter(f.Written.YAML(), manifest.IsResource) {
 				if !slices.ContainsFunc(h.r.manifests.Resources(), func(t *source.Tree) bool {
 					return t.At.File == doc.At.File && source.KindOf(t) == source.KindOf(doc) && source.NameOf(t) == source.NameOf(doc)
 				}) {

@@ -12,6 +12,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/product"
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 // This file describes the pods of Kubernetes workloads as containers.
@@ -34,7 +35,7 @@ func (r *Store) CheckVolumes(workload *source.Tree, c *deployment.Container, m *
 		if slices.ContainsFunc(workload.Items("spec", "volumeClaimTemplates"), named) || source.Unset(below) {
 			return
 		}
-		shared, at = cmp.Or(source.Only(PodOf(workload).Items("volumes"), named)...), v.At
+		shared, at = cmp.Or(sliceutil.Filter(PodOf(workload).Items("volumes"), named)...), v.At
 	}
 	switch n := c.Replicas.Num(1); {
 	case shared.Has("hostPath") && c.Placement.Node == "" && len(PodOf(workload).Pairs("nodeSelector")) == 0 && workload.Str("kind") != "DaemonSet":

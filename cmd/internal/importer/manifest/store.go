@@ -16,6 +16,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
 	"github.com/mqsim/mqsim/cmd/internal/importer/work"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 // This file keeps the Kubernetes resources, and finds those to which they refer.
@@ -39,7 +40,7 @@ func (r *Store) Add(t *source.Tree) {
 
 // Closest returns the resources in a namespace, or else all of them: kubectl apply -n can put them there.
 func Closest(list []*source.Tree, namespace string) []*source.Tree {
-	if own := source.Only(list, func(t *source.Tree) bool { return source.NamespaceOf(t) == namespace }); len(own) > 0 {
+	if own := sliceutil.Filter(list, func(t *source.Tree) bool { return source.NamespaceOf(t) == namespace }); len(own) > 0 {
 		return own
 	}
 	return list
@@ -73,7 +74,7 @@ func (r *Store) ClusterName(t *source.Tree) string {
 // ReferredCluster returns the resource of the cluster that a topic, queue or policy names; nil if it is not given.
 func (r *Store) ReferredCluster(by *source.Tree, kind, name, namespace string) *source.Tree {
 	all := r.ResourcesOf(kind)
-	found := cmp.Or(Closest(source.Only(all, func(t *source.Tree) bool { return source.NameOf(t) == name }), cmp.Or(namespace, source.NamespaceOf(by)))...)
+	found := cmp.Or(Closest(sliceutil.Filter(all, func(t *source.Tree) bool { return source.NameOf(t) == name }), cmp.Or(namespace, source.NamespaceOf(by)))...)
 	if len(all) == 0 && !r.sought[kind+" "+name] { // it may be in a neighbouring file
 		r.sought[kind+" "+name] = true
 		found = cmp.Or(r.Matching(func(t *source.Tree) bool { return source.KindOf(t) == kind && source.NameOf(t) == name })...)
@@ -96,7 +97,8 @@ var StateKind = lazyregexp.New(`KafkaTopic$|^rabbitmq\.com (Queue|Policy|Operato
 // CheckNeighbours names the files of the repository that define topics, queues or policies of the given clusters.
 func (r *Store) CheckNeighbours() {
 	told := map[string]bool{}
-	for _, t := range source.Only(slices.Concat(r.Neighbours(), r.distantState()), func(t *source.Tree) bool { return StateKind.MatchString(source.KindOf(t)) }) {
+	isState := func(t *source.Tree) bool { return StateKind.MatchString(source.KindOf(t)) }
+	for _, t := range sliceutil.Filter(slices.Concat(r.Neighbours(), r.distantState()), isState) {
 		name := cmp.Or(StrimziCluster(t), native.ClusterReference(t.Get("spec")), t.Str("spec", "kafkaClusterRef", "name"))
 		if !told[t.At.File] && slices.ContainsFunc(r.resources, func(cluster *source.Tree) bool {
 			return source.NameOf(cluster) == name && r.DeploysBroker(cluster)
@@ -116,7 +118,7 @@ var operatorCluster = source.AnyOf(`Kafka KafkaCluster RabbitmqCluster`)
 func (r *Store) distantState() (out []*source.Tree) {
 	defer r.Files.Searching()()
 	isCluster := func(t *source.Tree) bool { return operatorCluster.MatchString(t.Str("kind")) }
-	cluster := cmp.Or(source.Only(r.resources, isCluster)...)
+	cluster := cmp.Or(sliceutil.Filter(r.resources, isCluster)...)
 	if cluster == nil {
 		return nil
 	}
@@ -227,18 +229,18 @@ func unambiguous(list []*source.Tree) []*source.Tree {
 
 // Matching returns the given resources that match, or else the neighbours that do.
 func (r *Store) Matching(matches func(*source.Tree) bool) []*source.Tree {
-	if found := source.Only(r.resources, matches); len(found) > 0 {
+	if found := sliceutil.Filter(r.resources, matches); len(found) > 0 {
 		return found
 	}
-	return unambiguous(source.Only(r.Neighbours(), matches))
+	return unambiguous(sliceutil.Filter(r.Neighbours(), matches))
 }
 
 // MatchingAnywhere is matching, but also looks in related folders, with a warning.
 func (r *Store) MatchingAnywhere(matches func(*source.Tree) bool) []*source.Tree {
-	if found := r.Matching(matches); len(found) > 0 || len(source.Only(r.Neighbours(), matches)) > 0 {
+	if found := r.Matching(matches); len(found) > 0 || len(sliceutil.Filter(r.Neighbours(), matches)) > 0 {
 		return found
 	}
-	found := unambiguous(source.Only(r.Relatives(), matches))
+	found := unambiguous(sliceutil.Filter(r.Relatives(), matches))
 	if slices.ContainsFunc(found, func(t *source.Tree) bool { return filepath.Dir(t.At.File) != filepath.Dir(found[0].At.File) }) {
 		return nil
 	}

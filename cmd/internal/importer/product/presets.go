@@ -12,6 +12,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -191,7 +192,7 @@ func (p ResourcePart) Groups(spec *source.Tree) [][]*source.Tree {
 					inner = append(inner, k.Value)
 				}
 			}
-			for _, t := range source.Only(inner, func(t *source.Tree) bool { return t != nil }) {
+			for _, t := range sliceutil.Filter(inner, func(t *source.Tree) bool { return t != nil }) {
 				next = append(next, append([]*source.Tree{t}, around...))
 			}
 		}

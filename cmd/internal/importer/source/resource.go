@@ -28,14 +28,3 @@ func KindOf(t *Tree) string {
 	group, _, _ := strings.Cut(t.Str("apiVersion"), "/")
 	return group + " " + t.Str("kind")
 }
-
-// Only returns the trees that match.
-func Only(list []*Tree, matches func(*Tree) bool) []*Tree {
-	var out []*Tree
-	for _, t := range list {
-		if matches(t) {
-			out = append(out, t)
-		}
-	}
-	return out
-}

@@ -8,6 +8,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/deployment"
 	"github.com/mqsim/mqsim/cmd/internal/importer/manifest"
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 // This file checks the addresses of servers on hosts and in pods. Those in a Compose project are left to network.go.
@@ -30,7 +31,7 @@ func (r *Runner) apart(m, other *deployment.Machine) bool {
 
 // addressed returns the only candidate that has the name of a host or of a Service; nil if that is not known.
 func (r *Runner) addressed(host string, candidates []*deployment.Machine) *deployment.Machine {
-	service := cmp.Or(source.Only(r.manifests.Resources(), manifest.IsNamed("Service", deployment.ShortHost(host)))...)
+	service := cmp.Or(sliceutil.Filter(r.manifests.Resources(), manifest.IsNamed("Service", deployment.ShortHost(host)))...)
 	found := slices.DeleteFunc(slices.Clone(candidates), func(c *deployment.Machine) bool {
 		if workload := r.workloadOf(c); workload != nil {
 			return service == nil || !manifest.Selects(service, workload)

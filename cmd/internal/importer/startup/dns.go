@@ -11,6 +11,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/manifest"
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -43,9 +44,9 @@ func (p pods) unreachable(l deployment.Link) (why result.Text, absent bool) {
 	// The names in a chart depend on those of the release and of its namespace, which are not known.
 	q.sure = len(services) > 0 && p.r.Out.Rendered[p.Workload.At.File] == nil
 	q.pod = podOfSet.FindStringSubmatch(labels[0])
-	named := source.Only(services, manifest.IsNamed("Service", labels[0]))
+	named := sliceutil.Filter(services, manifest.IsNamed("Service", labels[0]))
 	if q.pod != nil && (len(named) == 0 || (len(labels) > 1 && slices.ContainsFunc(services, manifest.IsNamed("Service", labels[1])))) {
-		if set := cmp.Or(manifest.Closest(source.Only(p.r.manifests.Resources(), manifest.IsNamed("StatefulSet", q.pod[1])),
+		if set := cmp.Or(manifest.Closest(sliceutil.Filter(p.r.manifests.Resources(), manifest.IsNamed("StatefulSet", q.pod[1])),
 			source.NamespaceOf(p.Workload))...); set != nil {
 			return q.toPod(set)
 		}
@@ -57,7 +58,7 @@ func (p pods) unreachable(l deployment.Link) (why result.Text, absent bool) {
 func (q lookup) toPod(set *source.Tree) (why result.Text, absent bool) {
 	index, _ := strconv.Atoi(q.pod[2])
 	replicas, service := set.Num(1, "spec", "replicas")+set.Num(0, "spec", "ordinals", "start"), set.Str("spec", "serviceName")
-	named := source.Only(q.services, manifest.IsNamed("Service", service))
+	named := sliceutil.Filter(q.services, manifest.IsNamed("Service", service))
 	switch {
 	case source.Unset(service+set.Str("spec", "replicas")) || (len(q.labels) == 1 && set == q.Workload && replicas == 1):
 	case index >= replicas:
@@ -140,7 +141,7 @@ func (q lookup) toService(service *source.Tree, named []*source.Tree) (why resul
 		var ports []*source.Tree
 		for _, t := range named {
 			ports = append(ports,
-				source.Only(t.Items("spec", "ports"), func(port *source.Tree) bool { return port.Str("port") == q.port || source.Unset(port.Str("port")) })...)
+				sliceutil.Filter(t.Items("spec", "ports"), func(port *source.Tree) bool { return port.Str("port") == q.port || source.Unset(port.Str("port")) })...)
 		}
 		if len(ports) == 0 {
 			return i18n.Textf("the Service %s has no port %s", source.Short(q.labels[0]), q.port), false

@@ -5,6 +5,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/importer/manifest"
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 // This file finds node ports that are requested twice. Kubernetes rejects the Service that comes second.
@@ -18,14 +19,14 @@ func (p pods) checkNodePorts() {
 			services = append(services, t)
 		}
 	}
-	for _, own := range source.Only(services, func(t *source.Tree) bool { return manifest.Selects(t, p.Workload) }) {
+	for _, own := range sliceutil.Filter(services, func(t *source.Tree) bool { return manifest.Selects(t, p.Workload) }) {
 		var ports []*source.Tree
 		for _, other := range services {
 			together := other.At.File == own.At.File || (slices.Contains(p.r.manifests.Resources(), own) && slices.Contains(p.r.manifests.Resources(), other))
 			if !together {
 				continue
 			}
-			ports = append(ports, source.Only(nodePortsOf(other), func(port *source.Tree) bool {
+			ports = append(ports, sliceutil.Filter(nodePortsOf(other), func(port *source.Tree) bool {
 				return slices.ContainsFunc(nodePortsOf(own), func(t *source.Tree) bool { return t.Text == port.Text })
 			})...)
 		}

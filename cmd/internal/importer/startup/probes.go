@@ -10,6 +10,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/manifest"
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -104,7 +105,7 @@ func (p pods) checkQuorumWait(m *deployment.Machine, probe source.Item) {
 
 // needsReadiness says that a name is that of a Service which leads to the pods only when they are ready.
 func (p pods) needsReadiness(name string) bool {
-	services := source.Only(p.around("Service"), func(t *source.Tree) bool { return source.NameOf(t) == name && manifest.Selects(t, p.Workload) })
+	services := sliceutil.Filter(p.around("Service"), func(t *source.Tree) bool { return source.NameOf(t) == name && manifest.Selects(t, p.Workload) })
 	return len(services) > 0 && name != p.Container.Hostname && !p.resolvesItself() && !slices.ContainsFunc(services, func(t *source.Tree) bool {
 		return cmp.Or(t.Str("spec", "publishNotReadyAddresses"), t.Str("metadata", "annotations",
 			"service.alpha.kubernetes.io/tolerate-unready-endpoints"), "false") != "false"

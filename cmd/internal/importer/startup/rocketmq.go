@@ -11,6 +11,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
 	"github.com/mqsim/mqsim/cmd/internal/importer/work"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -88,7 +89,7 @@ func (r *Runner) checkRegisteredAddress(c RocketMQ, i int, ip *source.Item, port
 		})...)
 	}
 	near := neighbour(func(o *deployment.Machine) bool {
-		return slices.ContainsFunc(c.derivedPorts(o), func(port int) bool { return slices.Contains(c.derivedPorts(m), port) })
+		return sliceutil.Overlap(c.derivedPorts(o), c.derivedPorts(m))
 	})
 	switch twin := neighbour(func(o *deployment.Machine) bool { return portOf(o) == portOf(m) }); {
 	case twin != nil:

@@ -15,6 +15,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 )
@@ -168,7 +169,7 @@ func (p pods) checkNameServers(addresses *source.Item) {
 		return
 	}
 	name, _, _ := strings.Cut(links[0].Host, ".")
-	for _, service := range source.Only(p.around("Service"), manifest.IsNamed("Service", name)) {
+	for _, service := range sliceutil.Filter(p.around("Service"), manifest.IsNamed("Service", name)) {
 		if i := slices.IndexFunc(p.r.Out.Pods, func(o deployment.Pods) bool {
 			return o.Machine.Role == "namesrv" && o.Machine.Count > 1 && manifest.Selects(service, o.Workload)
 		}); i >= 0 && !podOfSet.MatchString(name) {
@@ -191,7 +192,7 @@ func (p pods) around(kinds ...string) []*source.Tree {
 	}
 	for _, name := range p.r.Files.Entries(p.Workload.At, "..") {
 		if folderOfKind.MatchString(name) && p.r.Out.Rendered[p.Workload.At.File] == nil {
-			all = append(all, source.Only(p.r.manifests.ResourcesIn(source.Resolve(p.Workload.At, "../"+name)), func(t *source.Tree) bool {
+			all = append(all, sliceutil.Filter(p.r.manifests.ResourcesIn(source.Resolve(p.Workload.At, "../"+name)), func(t *source.Tree) bool {
 				return t.Str("kind") != "Service" || slices.ContainsFunc(p.r.Out.Pods, func(o deployment.Pods) bool { return manifest.Selects(t, o.Workload) })
 			})...)
 		}
@@ -200,7 +201,7 @@ func (p pods) around(kinds ...string) []*source.Tree {
 		all = append(all, p.r.manifests.ResourcesIn(folder)...)
 	}
 
-	found := source.Only(all, func(t *source.Tree) bool { return slices.Contains(kinds, t.Str("kind")) })
+	found := sliceutil.Filter(all, func(t *source.Tree) bool { return slices.Contains(kinds, t.Str("kind")) })
 	for _, t := range found {
 		if t.Str("kind") == "Service" && manifest.Selects(t, p.Workload) {
 			p.r.Files.Cited = append(p.r.Files.Cited, t.At)

@@ -9,6 +9,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 // This file checks that ZooKeeper's servers agree on their list.
@@ -29,7 +30,7 @@ func (k kafkaCheck) checkServerList(m *deployment.Machine) {
 		for _, l := range links {
 			out = append(out, l.ID+quorumPorts.FindString(l.Item.Value))
 		}
-		return slices.Compact(slices.Sorted(slices.Values(out)))
+		return sliceutil.SortedSet(out)
 	}
 	links, first, id := numbered(m), k.Keepers[0], m.Items.Get("myid")
 	if links == nil {

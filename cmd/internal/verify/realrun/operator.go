@@ -8,6 +8,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/verify/agent"
 	"github.com/mqsim/mqsim/cmd/internal/verify/product"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -51,7 +52,7 @@ func (o *operator) receive(line string) {
 		o.reports++
 		for role := range m.Values {
 			o.roles[role] = m.List(role)
-			o.ever[role] = slices.Compact(slices.Sorted(slices.Values(append(o.ever[role], o.roles[role]...))))
+			o.ever[role] = sliceutil.SortedSet(append(o.ever[role], o.roles[role]...))
 		}
 	case "kept":
 		o.run.kept(m)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 // This file has the filters of lists and mappings.
@@ -249,10 +250,7 @@ func entries(element func(source.Key) value) builtin {
 		if v.Kind != source.Mapping {
 			return unsupported
 		}
-		var out []value
-		for _, k := range v.Keys {
-			out = append(out, element(k))
-		}
+		out := sliceutil.Map(v.Keys, element)
 		return ListOf(out)
 	}}
 }

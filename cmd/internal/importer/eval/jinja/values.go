@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 // This file gives trees the types of Python.
@@ -52,10 +53,7 @@ func ListOf(l []*source.Tree) *source.Tree {
 
 // TextList returns a list of strings.
 func TextList(texts []string) *source.Tree {
-	var out []value
-	for _, text := range texts {
-		out = append(out, TextOf(text))
-	}
+	out := sliceutil.Map(texts, TextOf)
 	return ListOf(out)
 }
 

@@ -12,6 +12,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 var (
@@ -53,7 +54,7 @@ func New(receiver Receiver, files *source.Files, log *source.Log) *Builder {
 // Finish resolves the variables in the resources of a build, and adds them.
 func (k *Builder) Finish(resources []*source.Tree) {
 	for _, v := range k.variables {
-		value := fieldOf(cmp.Or(source.Only(resources, selector(v.Get("objref")))...), cmp.Or(v.Str("fieldref", "fieldPath"), v.Str("fieldref", "fieldpath")))
+		value := fieldOf(cmp.Or(sliceutil.Filter(resources, selector(v.Get("objref")))...), cmp.Or(v.Str("fieldref", "fieldPath"), v.Str("fieldref", "fieldpath")))
 		for _, resource := range resources {
 			resource.Walk(func(t *source.Tree) {
 				if value.Str() != "" {
@@ -283,7 +284,7 @@ func labelPods(resource, labels *source.Tree, selects bool) {
 // scale applies replicas: of a Kustomization.
 func (k *Builder) scale(kustomization *source.Tree, resources []*source.Tree) {
 	for _, entry := range kustomization.Items("replicas") {
-		named, applied := source.Only(resources, selector(entry)), false
+		named, applied := sliceutil.Filter(resources, selector(entry)), false
 		for _, resource := range named {
 			if spec := resource.Get("spec"); spec != nil && entry.Has("count") && source.WorkloadKind.MatchString(resource.Str("kind")) {
 				spec.Set(source.Key{Name: "replicas", At: entry.At, Value: entry.Get("count")})

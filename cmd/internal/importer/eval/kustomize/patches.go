@@ -9,6 +9,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 // This file changes resources: strategic merge patches, JSON patches, and the replacements of Kustomize.
@@ -97,7 +98,7 @@ func mergedList(t, patch *source.Tree) *source.Tree {
 	}
 	for _, element := range slices.DeleteFunc(slices.Clone(patch.List), replaces) {
 		same := func(old *source.Tree) bool { return mergeKey(old) == mergeKey(element) }
-		if merged := strategic(cmp.Or(source.Only(rest, same)...), element, true); merged.Kind != source.Null {
+		if merged := strategic(cmp.Or(sliceutil.Filter(rest, same)...), element, true); merged.Kind != source.Null {
 			out.List = append(out.List, merged)
 		}
 		rest = slices.DeleteFunc(rest, same)
@@ -157,7 +158,7 @@ var fieldStep = lazyregexp.New(`\[[^\]]*\]|(?:\\\.|[^.\[])+`)
 // are missing.
 func fieldsOf(t *source.Tree, steps []string, create bool) []*source.Tree {
 	if t == nil || len(steps) == 0 || len(steps) > source.MaxNesting {
-		return source.Only([]*source.Tree{t}, func(t *source.Tree) bool { return t != nil })
+		return sliceutil.Filter([]*source.Tree{t}, func(t *source.Tree) bool { return t != nil })
 	}
 	var out []*source.Tree
 	for _, child := range children(t, strings.ReplaceAll(strings.Trim(steps[0], "[]"), `\.`, "."), create) {
@@ -172,7 +173,7 @@ func children(t *source.Tree, step string, create bool) []*source.Tree {
 	var next []*source.Tree
 	switch i, err := strconv.Atoi(step); {
 	case keyed && (t.Kind == source.List || t.Kind == source.Null):
-		next = source.Only(t.List, func(e *source.Tree) bool { return e.Str(name) == value || (name == "" && e.Str() == value) })
+		next = sliceutil.Filter(t.List, func(e *source.Tree) bool { return e.Str(name) == value || (name == "" && e.Str() == value) })
 		if len(next) == 0 && create {
 			next = []*source.Tree{source.Nested([]string{name}, &source.Tree{Text: value, At: t.At})}
 			t.Kind, t.List = source.List, append(t.List, next[0])
@@ -200,7 +201,7 @@ func fieldOf(resource *source.Tree, path string) *source.Tree {
 func (k *Builder) replace(resources []*source.Tree, replacement *source.Tree) {
 	value := sourceValue(resources, replacement)
 	for _, target := range replacement.Items("targets") {
-		selected := source.Only(resources, func(t *source.Tree) bool {
+		selected := sliceutil.Filter(resources, func(t *source.Tree) bool {
 			return selector(target.Get("select"))(t) && !slices.ContainsFunc(target.Items("reject"), func(reject *source.Tree) bool { return selector(reject)(t) })
 		})
 		applied := len(selected) > 0 && understood(target.Get("select"))
@@ -247,7 +248,7 @@ func assign(field, value, options *source.Tree) bool {
 func sourceValue(resources []*source.Tree, replacement *source.Tree) *source.Tree {
 	sourceName, value := replacement.Get("source"), replacement.Get("sourceValue")
 	if sourceName != nil {
-		value = fieldOf(cmp.Or(source.Only(resources, selector(sourceName))...), sourceName.Str("fieldPath"))
+		value = fieldOf(cmp.Or(sliceutil.Filter(resources, selector(sourceName))...), sourceName.Str("fieldPath"))
 	}
 	if delimiter := sourceName.Str("options", "delimiter"); delimiter != "" && value != nil {
 		parts, i := strings.Split(value.Text, delimiter), sourceName.Num(0, "options", "index")

@@ -20,6 +20,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/work"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -244,7 +245,7 @@ func (p *ansibleProject) nearbyInventory(playbooks []*source.Tree) []*source.Tre
 	most := 0
 	for _, name := range append(configured, names...) {
 		f := p.r.Files.FromDisk(source.Resolve(p.at, name))
-		t := cmp.Or(ReadINI(f.Text, f.At), cmp.Or(source.Only(p.r.Log.Quiet().ReadYAML(f.Text, f.At), IsInventory)...))
+		t := cmp.Or(ReadINI(f.Text, f.At), cmp.Or(sliceutil.Filter(p.r.Log.Quiet().ReadYAML(f.Text, f.At), IsInventory)...))
 		if t == nil || jinjaFile.MatchString(name) || strings.Contains(f.Text, "${") {
 			continue
 		}

@@ -20,6 +20,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
 	"github.com/mqsim/mqsim/cmd/internal/importer/work"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 // This file evaluates the modules of Ansible that can configure a broker.
@@ -383,7 +384,7 @@ func revealAll(t *source.Tree, at source.Place) *source.Tree {
 // project adds a Compose project that a task defines. One in a file that a task wrote is found on the host.
 func (t *task) project() {
 	args := t.arguments()
-	for _, definition := range source.Only(append(args.Items("compose"), args.Peek("definition")), func(t *source.Tree) bool { return t.Has("services") }) {
+	for _, definition := range sliceutil.Filter(append(args.Items("compose"), args.Peek("definition")), func(t *source.Tree) bool { return t.Has("services") }) {
 		t.host.Projects = append(t.host.Projects, revealAll(definition, t.module.At))
 	}
 }

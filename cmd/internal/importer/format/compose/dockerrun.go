@@ -15,6 +15,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/product"
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 // This file reads containers that are not in a Compose file: those of docker run in a script, and that of a Dockerfile.
@@ -175,7 +176,7 @@ func (r *Reader) ComposeScript(f source.File) {
 			name = moved
 		}
 		if text, at, ok := r.Files.Open(f.At, image.UnknownFolder.ReplaceAllString(name, "")); ok {
-			r.ComposeFiles = append(r.ComposeFiles, source.Only(r.Log.ReadYAML(text, at), IsCompose)...)
+			r.ComposeFiles = append(r.ComposeFiles, sliceutil.Filter(r.Log.ReadYAML(text, at), IsCompose)...)
 		}
 	}
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
 	"github.com/mqsim/mqsim/cmd/internal/importer/work"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 // Read reads the services of a Compose project.
@@ -136,7 +137,7 @@ func findWriters(p *deployment.Project, containers map[string]*deployment.Contai
 
 func enabled(profiles, active []string) bool {
 	return len(profiles) == 0 || slices.Contains(active, "*") ||
-		slices.ContainsFunc(profiles, func(name string) bool { return slices.Contains(active, name) })
+		sliceutil.Overlap(profiles, active)
 }
 
 // activeProfiles returns the profiles that --profile or COMPOSE_PROFILES names. If there are none and every broker

@@ -20,6 +20,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/nearby"
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
 	"github.com/mqsim/mqsim/cmd/internal/importer/work"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 var composeFiles = flag.String("compose-files", "", "a file that lists Compose files, one on each line, to compare with compose-go's loader")
@@ -41,7 +42,7 @@ func TestComposeAgreesWithItsLoader(t *testing.T) {
 		nearby := nearby.New(env)
 		own := native.New(env)
 		r := New(env, nearby, own, image.New(env, nearby, own, nil), nil, nil)
-		files := source.Only(r.Log.ReadYAML(string(data), source.Place{File: name, Line: 1, Col: 1}), IsCompose)
+		files := sliceutil.Filter(r.Log.ReadYAML(string(data), source.Place{File: name, Line: 1, Col: 1}), IsCompose)
 		if len(files) == 0 {
 			continue
 		}

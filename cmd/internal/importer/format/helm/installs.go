@@ -16,6 +16,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
 	"github.com/mqsim/mqsim/cmd/internal/importer/work"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 // This file reads the commands with which a script deploys to Kubernetes: helm install and kubectl apply.
@@ -193,11 +194,11 @@ func (s *installScript) apply(c *shell.Call, name shell.Word) {
 		if name.Text == "-" || len(s.r.Files.List(s.At, folder)) == 0 {
 			continue
 		}
-		resources := source.Only(s.r.manifests.ResourcesIn(source.Resolve(s.At, folder)), func(t *source.Tree) bool {
+		resources := sliceutil.Filter(s.r.manifests.ResourcesIn(source.Resolve(s.At, folder)), func(t *source.Tree) bool {
 			return t.Has("kind") || kustomize.IsKustomization(t)
 		})
 		if slices.ContainsFunc(kustomize.KustomizationFiles, func(file string) bool { return s.r.Files.Exists(s.At, folder+"/"+file) }) {
-			resources = source.Only(resources, kustomize.IsKustomization)
+			resources = sliceutil.Filter(resources, kustomize.IsKustomization)
 		}
 		for _, t := range resources {
 			s.r.Work.Add(work.Document{Content: t})

@@ -13,6 +13,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
 	"github.com/mqsim/mqsim/cmd/internal/importer/work"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 // Read reads the resources.
@@ -86,7 +87,7 @@ func (r *Reader) operatorResource(t *source.Tree) bool {
 // applyAutoscalers gives a workload without replicas the minimum of its autoscaler.
 func (r *Reader) applyAutoscalers() {
 	for _, scaler := range r.manifests.ResourcesOf("autoscaling HorizontalPodAutoscaler") {
-		for _, t := range source.Only(r.manifests.Resources(),
+		for _, t := range sliceutil.Filter(r.manifests.Resources(),
 			manifest.IsNamed(scaler.Str("spec", "scaleTargetRef", "kind"), scaler.Str("spec", "scaleTargetRef", "name"))) {
 			if least := scaler.Get("spec", "minReplicas"); least != nil && t.Has("spec", "template") && !t.Has("spec", "replicas") {
 				t.Get("spec").Set(source.Key{Name: "replicas", At: least.At, Value: least})
@@ -157,7 +158,7 @@ func (r *Reader) neighbouringCoordinators() {
 		}
 		found := r.manifests.MatchingAnywhere(answers)
 		if len(found) == 0 {
-			found = r.oneVariant(r.Out.Machines[i], source.Only(slices.Concat(r.manifests.Neighbours(), r.manifests.Relatives()), answers))
+			found = r.oneVariant(r.Out.Machines[i], sliceutil.Filter(slices.Concat(r.manifests.Neighbours(), r.manifests.Relatives()), answers))
 		}
 		for _, t := range found {
 			r.workload(t)
@@ -197,7 +198,7 @@ func (r *Reader) answersAt(workload *source.Tree, addresses string) bool {
 		name := deployment.ShortHost(host)
 		services := slices.Concat(r.manifests.Resources(), r.manifests.Neighbours(), r.manifests.ResourcesIn(filepath.Dir(workload.At.File)))
 		return name == source.NameOf(workload) || name == workload.Str("spec", "serviceName") ||
-			manifest.Selects(cmp.Or(source.Only(services, manifest.IsNamed("Service", name))...), workload)
+			manifest.Selects(cmp.Or(sliceutil.Filter(services, manifest.IsNamed("Service", name))...), workload)
 	})
 }
 
@@ -205,7 +206,7 @@ func (r *Reader) answersAt(workload *source.Tree, addresses string) bool {
 // name of a given one is an alternative to it.
 func (r *Reader) checkFurtherServers() {
 	stem := func(name string) string { return strings.ToLower(serverNumber.ReplaceAllString(name, "")) }
-	for _, t := range source.Only(r.manifests.Neighbours(), func(t *source.Tree) bool { return source.WorkloadKind.MatchString(t.Str("kind")) }) {
+	for _, t := range sliceutil.Filter(r.manifests.Neighbours(), func(t *source.Tree) bool { return source.WorkloadKind.MatchString(t.Str("kind")) }) {
 		i := slices.IndexFunc(r.Out.Machines, func(m *deployment.Machine) bool {
 			return m.InKubernetes && m.Role == "broker" && stem(m.Name) == stem(source.NameOf(t))
 		})

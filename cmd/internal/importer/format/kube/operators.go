@@ -14,6 +14,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 // This file reads the resources of Kubernetes operators.
@@ -231,7 +232,7 @@ func (r *Reader) rabbitOperator(t *source.Tree) {
 	if conf := spec.Get("rabbitmq", "envConfig"); conf != nil {
 		env = native.ReadConf(r.Log.Quiet(), conf.Text, conf.From)
 	}
-	server := cmp.Or(source.Only(pod.Items("containers"), func(c *source.Tree) bool { return c.Str("name") == "rabbitmq" })...)
+	server := cmp.Or(sliceutil.Filter(pod.Items("containers"), func(c *source.Tree) bool { return c.Str("name") == "rabbitmq" })...)
 	if server.Has("image") {
 		m.Version = product.ImageVersion("rabbitmq", server.Get("image"))
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
 	"github.com/mqsim/mqsim/cmd/internal/importer/work"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 // This file reads the resources of Terraform's providers for Helm and Kubernetes.
@@ -34,7 +35,7 @@ func (m *Module) release(b *hclsyntax.Block) {
 			texts = append(texts, m.text(e, at))
 		}
 		if whole := m.own(b, "values"); list == nil {
-			texts = append(whole.Scalars(), source.Only(whole.Items(), func(t *source.Tree) bool { return t.Kind == source.Mapping })...)
+			texts = append(whole.Scalars(), sliceutil.Filter(whole.Items(), func(t *source.Tree) bool { return t.Kind == source.Mapping })...)
 		}
 		for _, text := range texts {
 			quiet := m.r.Log.Quiet()
@@ -96,7 +97,7 @@ func (m *Module) kubernetesResource(b *hclsyntax.Block) {
 	if text := docs[0]; text.Str() != "" {
 		docs = m.r.Log.Quiet().ReadYAML(text.Text, text.From)
 	}
-	found := source.Only(docs, func(t *source.Tree) bool { return t.Has("kind") })
+	found := sliceutil.Filter(docs, func(t *source.Tree) bool { return t.Has("kind") })
 	for _, t := range found {
 		m.r.manifests.Add(t)
 	}

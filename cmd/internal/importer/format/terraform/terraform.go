@@ -18,6 +18,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
 	"github.com/mqsim/mqsim/cmd/internal/importer/work"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -80,7 +81,7 @@ func (r *Reader) Read(files []source.File) {
 }
 
 func (r *Reader) serversFound() int {
-	return len(r.Out.Machines) + len(source.Only(r.manifests.Resources(), r.trial().manifests.DeploysBroker))
+	return len(r.Out.Machines) + len(sliceutil.Filter(r.manifests.Resources(), r.trial().manifests.DeploysBroker))
 }
 
 // givenModule reads the given files of the module at a place. As Terraform does, it reads the other files of the directory

@@ -17,6 +17,7 @@ import (
 	"github.com/zclconf/go-cty/cty/function/stdlib"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 // This file evaluates the expressions of Terraform. What only terraform apply knows stays unknown.
@@ -106,10 +107,7 @@ func valueOfTree(t *source.Tree) cty.Value {
 		}
 		return cty.ObjectVal(values)
 	case t.Kind == source.List:
-		var values []cty.Value
-		for _, element := range t.List {
-			values = append(values, valueOfTree(element))
-		}
+		values := sliceutil.Map(t.List, valueOfTree)
 		return cty.TupleVal(values)
 	case t.Kind == source.Null:
 		return cty.NullVal(cty.String)
