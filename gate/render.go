@@ -2,12 +2,12 @@ package gate
 
 import (
 	"cmp"
-	"encoding/json"
 	"io"
 	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/textfile"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -18,10 +18,7 @@ var Formats = []string{"table", "markdown", "json"}
 func (c *Comparison) Write(w io.Writer, format, lang string, all bool) error {
 	switch format {
 	case "json":
-		e := json.NewEncoder(w)
-		e.SetIndent("", "  ")
-		e.SetEscapeHTML(false)
-		return e.Encode(c)
+		return textfile.WriteJSON(w, c)
 	case "markdown":
 		_, err := io.WriteString(w, c.Markdown(lang, all, SummaryLimit))
 		return err

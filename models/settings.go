@@ -1,6 +1,7 @@
 package models
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 
@@ -386,4 +387,13 @@ func (q *Quirk) FixedAfter(version string) string {
 		}
 	}
 	return ""
+}
+
+// With returns the rows of some tables as settings of this section.
+func (s Section) With(tables ...[]Setting) []Setting {
+	rows := slices.Concat(tables...)
+	for i := range rows {
+		rows[i].Section = s
+	}
+	return rows
 }

@@ -1,19 +1,19 @@
 package report
 
 import (
-	"encoding/json"
 	"io"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/layout"
+	"github.com/mqsim/mqsim/internal/base/textfile"
 	"github.com/mqsim/mqsim/result"
 )
 
 // WriteBiography renders what one message went through, as a table or as JSON.
 func WriteBiography(w io.Writer, b *result.Biography, format string, o Options) error {
 	if format == "json" {
-		return indentedJSON(w, b)
+		return textfile.WriteJSON(w, b)
 	}
 	p, st, l, width := newPage(w), newStyle(o), languageOf(o.Lang), o.columns()
 	p.line(l.say(colon, st.paint(strong, b.Message), l.join(comma, b.Scenario, b.System, l.say(labelSeed, b.Seed))))
@@ -103,11 +103,4 @@ func storyLines(p page, st style, steps []result.Step, width int, indent string)
 			p.line(indent, st.paint(faint, layout.Pad(s.T.Fixed(6), wide, true)+" s"), "  ", layout.Pad(s.Host, host, false), "  ", st.paint(colour, layout.Pad(s.What, what, false)), "  ", line)
 		}
 	}
-}
-
-func indentedJSON(w io.Writer, v any) error {
-	e := json.NewEncoder(w)
-	e.SetEscapeHTML(false)
-	e.SetIndent("", "  ")
-	return e.Encode(v)
 }

@@ -76,7 +76,7 @@ func (t *table) printBlocks(list []block) {
 			figures = max(figures, layout.Columns(l.Figure))
 		}
 		for _, l := range b.Lines {
-			t.printLine("  "+padding(l.Figure, figures)+released(l.Figure), l.Text)
+			t.printLine("  "+released(layout.Pad(l.Figure, figures, true)), l.Text)
 		}
 		t.printReruns(b.Reruns)
 	}
@@ -84,9 +84,4 @@ func (t *table) printBlocks(list []block) {
 
 func (t *table) printLine(label, text string) {
 	t.paragraph(cell{label + "  ", faint}, cell{text: keepUnits(text)}, layout.Columns(label)+2)
-}
-
-// padding returns the blanks that make a text as wide as a column.
-func padding(text string, width int) string {
-	return strings.Repeat(" ", max(0, width-layout.Columns(text)))
 }

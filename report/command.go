@@ -31,9 +31,7 @@ func (t *table) command() string {
 	if len(systems) < len(t.systemNames()) || len(t.f.Systems) > 0 {
 		args = append(args, "--systems", shell.Word(strings.Join(systems, ",")))
 	}
-	for _, set := range t.f.Set {
-		args = append(args, "--set", shell.Word(set))
-	}
+	args = appendFlag(args, "--set", t.f.Set)
 	if t.f.Vary != nil {
 		args = append(args, "--vary", shell.Word(t.f.Vary.String()))
 	}
@@ -43,12 +41,8 @@ func (t *table) command() string {
 // commandWith shows what a change of settings changes in one system.
 func (t *table) commandWith(system string, seed uint64, change []string) string {
 	args := append(t.s.run(), "--seed", strconv.FormatUint(seed, 10), "--systems", shell.Word(system))
-	for _, set := range t.f.Set {
-		args = append(args, "--set", shell.Word(set))
-	}
-	for _, set := range change {
-		args = append(args, "--what-if", shell.Word(set))
-	}
+	args = appendFlag(args, "--set", t.f.Set)
+	args = appendFlag(args, "--what-if", change)
 	return strings.Join(args, " ")
 }
 
@@ -127,9 +121,7 @@ func (t *table) replay() string {
 		return "mqsim serve ... --record FILE; mqsim replay FILE"
 	}
 	args := []string{"mqsim", "replay", shell.File(t.f.Session)}
-	for _, set := range t.f.Set {
-		args = append(args, "--set", shell.Word(set))
-	}
+	args = appendFlag(args, "--set", t.f.Set)
 	return strings.Join(args, " ")
 }
 
@@ -163,4 +155,12 @@ func seedArguments(seeds []uint64) []string {
 		return []string{"--seed", strconv.FormatUint(seeds[0], 10)}
 	}
 	return []string{"--seeds", seedList(seeds)}
+}
+
+// appendFlag appends a flag once for each of its values.
+func appendFlag(args []string, flag string, values []string) []string {
+	for _, value := range values {
+		args = append(args, flag, shell.Word(value))
+	}
+	return args
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/junit"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/result"
 )
@@ -63,20 +64,9 @@ func suiteOf(f *result.File, s *section) (junit.Suite, result.Number) {
 	if text := (&table{language: languageOf("en"), s: s}).summarizeObjections(); text != "" {
 		suite.Output += "Problems: " + text + "\n"
 	}
-	suite.Properties = &junit.Properties{List: distinct(properties)}
+	suite.Properties = &junit.Properties{List: sliceutil.AppendNew(nil, properties...)}
 	suite.Time = total.Fixed(3)
 	return suite, total
-}
-
-func distinct(list []junit.Property) (out []junit.Property) {
-	seen := map[junit.Property]bool{}
-	for _, p := range list {
-		if !seen[p] {
-			seen[p] = true
-			out = append(out, p)
-		}
-	}
-	return out
 }
 
 // casesOf is one case per expectation, which fails if any of the run's seeds does not meet it. A run that proves nothing is one error.

@@ -3,6 +3,7 @@ package report
 import (
 	"io"
 
+	"github.com/mqsim/mqsim/internal/base/textfile"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -48,7 +49,7 @@ func tracker(w io.Writer, f *result.File, _ Options) error {
 			entries = append(entries, throughputEntries(s, y)...)
 		}
 	}
-	return indentedJSON(w, entries)
+	return textfile.WriteJSON(w, entries)
 }
 
 // throughputEntries are those of a benchmark. Less has to be better, so the sustainable rate is given as its reciprocal.

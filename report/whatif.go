@@ -7,13 +7,14 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/layout"
+	"github.com/mqsim/mqsim/internal/base/textfile"
 	"github.com/mqsim/mqsim/result"
 )
 
 // WriteWhatIf renders what a change of settings changes, as a table or as JSON.
 func WriteWhatIf(w io.Writer, f *result.WhatIf, format string, o Options) error {
 	if format == "json" {
-		return indentedJSON(w, f)
+		return textfile.WriteJSON(w, f)
 	}
 	p, st, l := newPage(w), newStyle(o), languageOf(o.Lang)
 	p.line(l.say("%s: what if %s", st.paint(strong, f.Scenario), strings.Join(f.Change, ", ")))

@@ -3,12 +3,10 @@ package runner
 import (
 	"slices"
 
-	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/internal/checker/autopsy"
 	"github.com/mqsim/mqsim/models"
-	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -76,7 +74,7 @@ func (x *execution) input() *checker.Input {
 			"If that is intended, add %s", "withoutFaults: ["+x.sys.Name+"]"))
 	}
 	for _, f := range x.inject.Windows {
-		in.Faults = append(in.Faults, x.window(f))
+		in.Faults = append(in.Faults, checker.NewFaultWindow(f, x.origin))
 		switch {
 		case in.Random: // a drawn operation may meet a cluster that refuses it
 		case f.Operation && !f.Answered:
@@ -106,20 +104,6 @@ func (x *execution) promisesByProducer() func(producer int) []models.Promise {
 		}
 		return tables[p.Stream]
 	}
-}
-
-func (x *execution) window(f *faults.Window) checker.FaultWindow {
-	v := checker.FaultWindow{
-		Name: f.Name, Action: f.Action, Hosts: f.Hosts, From: f.From - x.origin, To: workload.Never,
-		TookHold: f.TookHold, Healed: f.Healed, Absorbed: f.Absorbed, Permanent: f.Permanent, Touched: f.Touched, Note: f.Text,
-	}
-	if f.Operation {
-		v.Kind = checker.Operation
-	}
-	if f.To >= 0 {
-		v.To = f.To - x.origin
-	}
-	return v
 }
 
 // hasScanned reports whether the disks were searched for every message after the run. A served session has no scan.

@@ -141,7 +141,7 @@ func (c *schedule) fault(o *object, i int) (faults.Spec, bool) {
 		for _, b := range actions {
 			o.known = append(o.known, b.keys...)
 		}
-		o.nameless("action", actionNames())
+		o.nameless("action", ActionNames())
 		return f, false
 	}
 	f.Action = a.name
@@ -175,9 +175,9 @@ func (c *schedule) action(o *object, word *node) *action {
 	}
 	a := actionNamed(word.text)
 	if a == nil {
-		near, all := c.d.nearest(word.text, actionNames()), i18n.Text{}
+		near, all := c.d.nearest(word.text, ActionNames()), i18n.Text{}
 		if near == "" {
-			all = i18n.Textf("; the available actions are %s", strings.Join(actionNames(), ", "))
+			all = i18n.Textf("; the available actions are %s", strings.Join(ActionNames(), ", "))
 		}
 		c.d.failHint(word.at, join(o.path, "action"), near, "unknown action %s%s", quoted(word.text), all)
 	}

@@ -160,7 +160,8 @@ func actionNamed(name string) *action {
 	return nil
 }
 
-func actionNames() []string {
+// ActionNames lists the actions that a fault can have.
+func ActionNames() []string {
 	var out []string
 	for _, a := range actions {
 		out = append(out, a.name)

@@ -33,9 +33,6 @@ func (s *System) ReadEntry(entry []byte, clients []string) (*faults.Spec, *fault
 	return nil, nil, sorted(d.problems)
 }
 
-// ActionNames lists the actions that a fault can have.
-func ActionNames() []string { return actionNames() }
-
 // OperationNames lists the operations that act on servers.
 func OperationNames() []string {
 	var names []string

@@ -155,6 +155,15 @@ func (a *Arena) kept(r Ref) ([]byte, bool) {
 	return c.data[at : at+r.Len : at+r.Len], true
 }
 
+// Join copies extents of a known total size into one piece.
+func (a *Arena) Join(refs []Ref, size int) []byte {
+	out := make([]byte, 0, size)
+	for _, r := range refs {
+		out = append(out, a.Bytes(r)...)
+	}
+	return out
+}
+
 // MarkVerified remembers that the checksum of the extent that begins where r does was found right.
 // Extents are immutable, so it stays right for every replica that shares them.
 func (a *Arena) MarkVerified(r Ref) {

@@ -158,3 +158,18 @@ func (f *FaultWindow) invalid(random bool) (reason i18n.Text) {
 func (f *FaultWindow) mayMiss() bool {
 	return f.Kind == Operation || faults.KindOf(f.Action).MayMiss
 }
+
+// NewFaultWindow converts the injector's window, counting its times from origin.
+func NewFaultWindow(f *faults.Window, origin sim.Time) FaultWindow {
+	v := FaultWindow{
+		Name: f.Name, Action: f.Action, Hosts: f.Hosts, From: f.From - origin, To: workload.Never,
+		TookHold: f.TookHold, Healed: f.Healed, Absorbed: f.Absorbed, Permanent: f.Permanent, Touched: f.Touched, Note: f.Text,
+	}
+	if f.Operation {
+		v.Kind = Operation
+	}
+	if f.To >= 0 {
+		v.To = f.To - origin
+	}
+	return v
+}

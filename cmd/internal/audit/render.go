@@ -2,7 +2,6 @@ package audit
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"io"
 	"reflect"
@@ -11,6 +10,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/layout"
+	"github.com/mqsim/mqsim/internal/base/textfile"
 	"github.com/mqsim/mqsim/report"
 )
 
@@ -22,9 +22,9 @@ func (r *Report) Write(w io.Writer, format string, o report.Options) error {
 	t := translator(cmp.Or(o.Lang, "en"))
 	switch format {
 	case "json":
-		return writeJSON(w, r.Report)
+		return textfile.WriteJSON(w, r.Report)
 	case "sarif":
-		return writeJSON(w, r.sarif(t))
+		return textfile.WriteJSON(w, r.sarif(t))
 	case "junit", "junit-strict":
 		return r.junit(w, format == "junit-strict")
 	case "html":
@@ -76,13 +76,6 @@ func haveSameOutcome(c, other *auditrecord.Cluster) bool {
 			a.At, a.Settings, b.At, b.Settings = nil, nil, nil, nil // the reading of each cluster shows its settings
 			return reflect.DeepEqual(findingViewOf(&a, 0, "en"), findingViewOf(&b, 0, "en"))
 		})
-}
-
-func writeJSON(w io.Writer, v any) error {
-	enc := json.NewEncoder(w)
-	enc.SetEscapeHTML(false)
-	enc.SetIndent("", "  ")
-	return enc.Encode(v)
 }
 
 // table lays a grid out, with each cell passed through escape.

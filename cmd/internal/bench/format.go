@@ -1,7 +1,6 @@
 package bench
 
 import (
-	"encoding/json"
 	"fmt"
 	"io"
 	"strings"
@@ -9,6 +8,7 @@ import (
 	"unicode"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/textfile"
 )
 
 // Formats are the names of the renderings.
@@ -29,10 +29,7 @@ func Render(w io.Writer, r *Result, format, lang string) error {
 
 // JSON writes the whole result.
 func JSON(w io.Writer, r *Result) error {
-	e := json.NewEncoder(w)
-	e.SetEscapeHTML(false)
-	e.SetIndent("", "  ")
-	return e.Encode(r)
+	return textfile.WriteJSON(w, r)
 }
 
 // Bench writes Go's benchmark text, which benchstat reads. Run the lab several times for a comparison:

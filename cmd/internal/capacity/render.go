@@ -2,7 +2,6 @@ package capacity
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"io"
 	"slices"
@@ -10,6 +9,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/layout"
+	"github.com/mqsim/mqsim/internal/base/textfile"
 	"github.com/mqsim/mqsim/report"
 )
 
@@ -20,22 +20,15 @@ var Formats = []string{"table", "markdown", "json", "html", "benchmark-action"}
 func (r *Report) Write(w io.Writer, format string, look report.Options) error {
 	switch format {
 	case "json":
-		return writeJSON(w, r)
+		return textfile.WriteJSON(w, r)
 	case "benchmark-action":
-		return writeJSON(w, r.benchmarks())
+		return textfile.WriteJSON(w, r.benchmarks())
 	case "html":
 		return r.html(w, cmp.Or(look.Lang, "en"))
 	case "markdown":
 		return r.view(look.Lang).markdown(w, look.Lang)
 	}
 	return r.view(look.Lang).text(w, look)
-}
-
-func writeJSON(w io.Writer, v any) error {
-	e := json.NewEncoder(w)
-	e.SetIndent("", "  ")
-	e.SetEscapeHTML(false)
-	return e.Encode(v)
 }
 
 func (v view) text(w io.Writer, look report.Options) error {

@@ -388,7 +388,7 @@ func (r *clusterReader) known(c *Cluster, section models.Section, list source.It
 		if !ok {
 			continue
 		}
-		as := cmp.Or(it.As, it.Name)
+		as := it.Spelling()
 		set := t.Find(section, it.Name)
 		if set == nil {
 			r.unknown(c, section, it, list)
@@ -432,7 +432,7 @@ func (r *clusterReader) known(c *Cluster, section models.Section, list source.It
 
 // refuseValue says why the broker does not take a value.
 func (r *clusterReader) refuseValue(c *Cluster, it source.Item, set *models.Setting, err error, quotes bool) {
-	as := cmp.Or(it.As, it.Name)
+	as := it.Spelling()
 	switch {
 	case strings.Contains(it.Value, "#"):
 		r.refuse(c, it.At, as, "the value extends to the end of the line; put the comment on its own line")
@@ -449,7 +449,7 @@ func (r *clusterReader) refuseValue(c *Cluster, it source.Item, set *models.Sett
 
 // checkOverride warns of a deciding setting that one file has twice, with different values.
 func (r *clusterReader) checkOverride(section models.Section, out map[string]Value, it source.Item, set *models.Setting, text string) {
-	as := cmp.Or(it.As, it.Name)
+	as := it.Spelling()
 	if old, again := out[set.Name]; again && old.Value != text && old.From == "" && old.At.File == it.At.File && old.Key == "" && it.As == "" &&
 		old.At != it.At && source.Decisive.MatchString(source.SettingWords.Replace(set.Name)) && section == models.Broker {
 		r.Log.Warn(it.At, as, "this overrides the value in line %d", old.At.Line)
@@ -458,7 +458,7 @@ func (r *clusterReader) checkOverride(section models.Section, out map[string]Val
 
 // notInVersion counts, or warns of, a setting that the simulated version does not have.
 func (r *clusterReader) notInVersion(c *Cluster, set *models.Setting, it source.Item) {
-	as := cmp.Or(it.As, it.Name)
+	as := it.Spelling()
 	switch inReal, _ := set.In(c.real); {
 	case set.Ignored(c.full):
 		r.Log.Idle[it.Name] = true
@@ -535,11 +535,7 @@ func (c *Cluster) sharedHosts(machines []*deployment.Machine, names []string) {
 			hosts[m.Host] = append(hosts[m.Host], names[i])
 		}
 	}
-	for _, host := range source.SortedKeys(hosts) {
-		if len(hosts[host]) > 1 {
-			c.Together = append(c.Together, Group{Hosts: hosts[host], Why: i18n.Textf("they are on %s", host)})
-		}
-	}
+	c.groupByHost(hosts)
 }
 
 // sharedAddresses groups the brokers and coordinators whose files give them one address. A container counts as a host of
@@ -559,11 +555,7 @@ func (c *Cluster) sharedAddresses(brokers []*deployment.Machine, names []string,
 			hosts[address] = append(hosts[address], prefix+"-"+strconv.Itoa(i+1))
 		}
 	}
-	for _, address := range source.SortedKeys(hosts) {
-		if len(hosts[address]) > 1 {
-			c.Together = append(c.Together, Group{Hosts: hosts[address], Why: i18n.Textf("they are on %s", address)})
-		}
-	}
+	c.groupByHost(hosts)
 }
 
 // numbered returns prefix-1 to prefix-n.
@@ -593,5 +585,14 @@ func (c *Cluster) drop(name string) {
 	c.Settings[models.Broker] = slices.DeleteFunc(c.Settings[models.Broker], named)
 	for i := range c.Hosts {
 		c.Hosts[i].Settings = slices.DeleteFunc(c.Hosts[i].Settings, named)
+	}
+}
+
+// groupByHost notes the servers that have their host in common.
+func (c *Cluster) groupByHost(servers map[string][]string) {
+	for _, host := range source.SortedKeys(servers) {
+		if len(servers[host]) > 1 {
+			c.Together = append(c.Together, Group{Hosts: servers[host], Why: i18n.Textf("they are on %s", host)})
+		}
 	}
 }

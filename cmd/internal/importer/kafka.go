@@ -328,7 +328,7 @@ func (k *kafkaCluster) quorum(dedicated []*deployment.Machine) {
 		combined = combined[:3]
 	}
 	if it := deployment.Written(k.brokers).Find("controller.quorum.voters"); named == 0 && it != nil && it.Value != "" {
-		k.r.Log.Unread("kafka", it.At, cmp.Or(it.As, it.Name), "the value is not a list of ID@HOST:PORT, so the controllers cannot be determined from it")
+		k.r.Log.Unread("kafka", it.At, it.Spelling(), "the value is not a list of ID@HOST:PORT, so the controllers cannot be determined from it")
 	}
 	n := min(max(named, len(dedicated)+len(combined)), 9)
 	if known := len(dedicated) + len(combined); len(combined) > 0 && known < named && (k.brokers[0].Loose || k.brokers[0].Network != nil) {
@@ -416,7 +416,7 @@ func (k *kafkaCluster) ensemble() {
 		servers := deployment.HostsOf(connect.Value)
 		if len(servers) == 1 && k.brokers[0].InKubernetes && !deployment.Ordinal.MatchString(servers[0]) {
 			k.keyFrom("zookeepers", 1, connect.At, Assumed, i18n.T("assumed: the address is that of a Service"))
-			k.r.Log.Unread("kafka", connect.At, cmp.Or(connect.As, connect.Name), "the ZooKeeper servers behind this address are not among the files, so one is assumed")
+			k.r.Log.Unread("kafka", connect.At, connect.Spelling(), "the ZooKeeper servers behind this address are not among the files, so one is assumed")
 			return
 		}
 		k.key("zookeepers", min(max(len(servers), 1), 9), connect.At, result.Text{})

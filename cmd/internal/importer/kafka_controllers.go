@@ -37,7 +37,7 @@ func (k *kafkaCluster) controllerSettings(controllers []*deployment.Machine) {
 			continue
 		}
 		if usual, _ := set.DefaultAt(k.full); strings.TrimSpace(it.Value) != usual {
-			k.r.Log.Warn(it.At, cmp.Or(it.As, it.Name), "only the controllers use this setting, and they do not have it")
+			k.r.Log.Warn(it.At, it.Spelling(), "only the controllers use this setting, and they do not have it")
 			k.drop(it.Name)
 		}
 	}
@@ -90,7 +90,7 @@ func (k *kafkaCluster) clusterMinISR(controllers []*deployment.Machine) {
 		if own := cmp.Or(strings.TrimSpace(it.Value), "1"); own != v.Value && !source.Unset(own) {
 			differs = true
 			if it.Value != "" && it.From == "" {
-				k.r.Log.Warn(it.At, cmp.Or(it.As, it.Name),
+				k.r.Log.Warn(it.At, it.Spelling(),
 					"since Kafka 4.1, a new cluster takes this value from its first active controller; %s has %s, which is simulated", controllers[0].Label(), v.Value)
 			}
 		}

@@ -152,7 +152,7 @@ func (k *rabbitCluster) checkEarlyQueues() {
 	if loader == nil {
 		return
 	}
-	key := cmp.Or(loader.As, loader.Name)
+	key := loader.Spelling()
 	for _, q := range k.r.Out.Definitions.Queues {
 		switch kind := cmp.Or(q.Kind, k.r.Out.Definitions.DefaultTypes[q.Vhost], native.QueueType(k.all.Get("default_queue_type"))); {
 		case kind != "quorum" || (!k.r.Out.Defined[Place{File: q.At.File, Line: 1, Col: 1}] && !strings.HasSuffix(q.At.File, ".json")):
@@ -342,7 +342,7 @@ func (k *rabbitCluster) use(m *deployment.Machine, it source.Item) (source.Item,
 func (k *rabbitCluster) useLimit(it source.Item, n int64, isSize bool) (source.Item, bool) {
 	switch {
 	case (it.Name == "vm_memory_high_watermark" || it.Name == "vm_memory_high_watermark.relative") && aboveOne(it.Value):
-		k.r.Log.Assume("rabbitmq", it.At, cmp.Or(it.As, it.Name),
+		k.r.Log.Assume("rabbitmq", it.At, it.Spelling(),
 			"the value is a fraction of the memory, so RabbitMQ limits it to 1 or does not start; 1 is simulated")
 		it.Value = "1"
 		return it, true

@@ -191,7 +191,7 @@ func (r *clusterReader) rocketCoordinators(c *Cluster, groups []*group.RocketGro
 	case registered > 0 && registered < max(len(namesrvs), len(deployment.LinksOf(addresses))):
 		addresses = list
 		c.key("nameservers", min(registered, 9), list.At, i18n.T("those that the masters register with"))
-		r.Log.Warn(list.At, cmp.Or(list.As, list.Name), "the masters do not list all NameServers; the others have no route to them and were left out")
+		r.Log.Warn(list.At, list.Spelling(), "the masters do not list all NameServers; the others have no route to them and were left out")
 	case len(namesrvs) > 0:
 		n := len(deployment.EachServer(namesrvs))
 		if namesrvs[0].Items.Has("controllerDLegerPeers") && n == 1 { // one file of several

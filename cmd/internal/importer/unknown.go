@@ -21,7 +21,7 @@ func (r *clusterReader) idleSetting(c *Cluster, section models.Section, it sourc
 	r.native.CheckForm(t, section, it)
 	rejected := section == models.Policy && it.Name == "queue-type" // see rabbitCluster.queues
 	if !rejected && c.leaveOut(section, it) && !startup.OutsideSchema(it) && t.AccessFamily(it.Name) == "" && !tuning.MatchString(it.Name+"="+it.Value) {
-		r.Log.Assume(t.Model, it.At, cmp.Or(it.As, it.Name), "this setting can change the result, and it is not simulated")
+		r.Log.Assume(t.Model, it.At, it.Spelling(), "this setting can change the result, and it is not simulated")
 	} else {
 		r.Log.Idle[it.Name] = true
 	}
@@ -39,7 +39,7 @@ var pluginSetting = lazyregexp.New(
 
 // unknown tells of a name that the section does not have; one that the manual has and nothing here depends on is counted.
 func (r *clusterReader) unknown(c *Cluster, section models.Section, it source.Item, others source.Items) {
-	t, full, as := product.Tables()[c.Model], cmp.Or(c.real, c.full), cmp.Or(it.As, it.Name)
+	t, full, as := product.Tables()[c.Model], cmp.Or(c.real, c.full), it.Spelling()
 	if t.Knows(section, it.Name) {
 		r.idleSetting(c, section, it)
 		if version := t.GoneWith(it.Name); version != "" && models.CompareVersions(full, version) >= 0 && it.Why.IsZero() {
@@ -129,7 +129,7 @@ func spelt(it source.Item, name string) string {
 
 // misplaced warns of a setting of topics, policies or clients among those of a broker, and reports whether it is one.
 func (r *clusterReader) misplaced(t *models.Table, it source.Item) bool {
-	as := cmp.Or(it.As, it.Name)
+	as := it.Spelling()
 	for _, other := range []models.Section{models.Topic, models.Policy, models.ProducerSection, models.ConsumerSection} {
 		if t.Find(other, it.Name) != nil || (other == models.Topic && t.Knows(other, it.Name)) {
 			hint := ""

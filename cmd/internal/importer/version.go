@@ -144,23 +144,9 @@ func (r *clusterReader) fitting(model string, written source.Items, allowed func
 	if latest || slices.ContainsFunc(written, func(it source.Item) bool { return strings.HasPrefix(it.Name, "share.coordinator.") }) { // since Kafka 4.0
 		usual = t.Versions[len(t.Versions)-1].Name
 	}
-	var best *models.VersionLine
-	least := 0
-	for i := range t.Versions {
-		line := &t.Versions[i]
-		if !allowed(line) {
-			continue
-		}
-		lacks := misfit(model, written, v, line)
-		lacks += product.Distance(line.Last, usual)
-		if best == nil || lacks < least {
-			best, least = line, lacks
-		}
-	}
-	if best == nil {
-		best = &t.Versions[len(t.Versions)-1]
-	}
-	return best
+	return product.Cheapest(t, allowed, func(line *models.VersionLine) int {
+		return misfit(model, written, v, line) + product.Distance(line.Last, usual)
+	})
 }
 
 // misfit weighs the settings that a version lacks.

@@ -4,7 +4,6 @@ package verify
 
 import (
 	"cmp"
-	"encoding/json"
 	"io"
 	"maps"
 	"slices"
@@ -13,6 +12,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/verify/realrun"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/layout"
+	"github.com/mqsim/mqsim/internal/base/textfile"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
 )
@@ -29,10 +29,7 @@ const powerLossNote i18n.Msg = "Power loss: predicted with `crash: all`; what co
 func (r *Report) Write(w io.Writer, format string, look report.Options) error {
 	switch format {
 	case "json":
-		out := json.NewEncoder(w)
-		out.SetIndent("", "  ")
-		out.SetEscapeHTML(false)
-		return out.Encode(r)
+		return textfile.WriteJSON(w, r)
 	case "result":
 		return result.Write(w, r.resultFile())
 	}

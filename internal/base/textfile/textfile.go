@@ -1,4 +1,4 @@
-// Package textfile turns the bytes of a user's file into text, in the same way for every kind of file.
+// Package textfile turns the bytes of a user's file into text, in the same way for every kind of file. It also writes JSON for people to read.
 //
 // A file is UTF-8, unless a byte-order mark says that it is UTF-16. Bytes that are not UTF-8 are kept, because only the
 // reader of a format knows whether they are in a comment, where they are harmless, or in a name.
@@ -6,6 +6,7 @@ package textfile
 
 import (
 	"bytes"
+	"encoding/json"
 	"io"
 	"strconv"
 	"unicode/utf8"
@@ -82,4 +83,12 @@ func Position(text []byte, offset int) (line, column int) {
 	before := text[:min(offset, len(text))]
 	lineStart := bytes.LastIndexByte(before, '\n') + 1
 	return bytes.Count(before, []byte("\n")) + 1, utf8.RuneCount(before[lineStart:]) + 1
+}
+
+// WriteJSON writes a value as indented JSON. It leaves out the escapes for HTML, so "acks < 2" stays readable.
+func WriteJSON(w io.Writer, v any) error {
+	e := json.NewEncoder(w)
+	e.SetEscapeHTML(false)
+	e.SetIndent("", "  ")
+	return e.Encode(v)
 }

@@ -237,7 +237,7 @@ func (c *Controller) maybeResign(done func()) {
 		c.zk.Retry(zk.GetDataRequest(pathController, false), func(r zk.Response) {
 			c.activeID = -1
 			if r.Code == zk.OK {
-				c.activeID = decodeController(r.Data)
+				c.activeID = DecodeController(r.Data)
 			}
 			if was && !c.IsActive() {
 				c.resign()
@@ -299,7 +299,7 @@ func (c *Controller) checkOwn(epoch int32, done func()) {
 			done()
 			return
 		}
-		id := decodeController(r.Data)
+		id := DecodeController(r.Data)
 		if id != c.cfg.Broker {
 			c.activeID = id
 			done()

@@ -435,7 +435,7 @@ func FuzzZnodes(f *testing.F) {
 	f.Fuzz(func(t *testing.T, data []byte) {
 		decodeTopic(data)
 		decodeBroker(data)
-		decodeController(data)
+		DecodeController(data)
 		decodeEpoch(data)
 		s, ok := decodeState(data, 1)
 		if !ok {

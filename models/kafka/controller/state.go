@@ -168,9 +168,7 @@ func encodeController(id int32) []byte {
 }
 
 // DecodeController is the broker named in /controller, -1 if it cannot be read.
-func DecodeController(data []byte) int32 { return decodeController(data) }
-
-func decodeController(data []byte) int32 {
+func DecodeController(data []byte) int32 {
 	j := struct {
 		ID *int32 `json:"brokerid"`
 	}{}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -165,14 +166,7 @@ func (c *checker) warning(at models.Pos, path string, format i18n.Msg, args ...a
 	c.add(models.Problem{Pos: at, Path: path, Warn: true}.With(i18n.Textf(format, args...)))
 }
 
-func (c *checker) add(p models.Problem) {
-	for _, q := range c.out {
-		if q == p {
-			return // several streams share one setting
-		}
-	}
-	c.out = append(c.out, p)
-}
+func (c *checker) add(p models.Problem) { c.out = sliceutil.AppendNew(c.out, p) } // several streams share one setting
 
 func (c *checker) at(key string) models.Pos {
 	at, _ := c.setting(models.Topology, key)

@@ -4,6 +4,7 @@
 package profile
 
 import (
+	"slices"
 	"strings"
 	"sync"
 
@@ -121,18 +122,10 @@ var topology = []models.Setting{
 }
 
 func settings() []models.Setting {
-	var out []models.Setting
-	for _, part := range []struct {
-		section models.Section
-		rows    []models.Setting
-	}{
-		{models.Broker, brokerReplication}, {models.Broker, brokerLog}, {models.Broker, brokerCluster},
-		{models.Topic, topicRows}, {models.ProducerSection, producerRows}, {models.ConsumerSection, consumerRows},
-	} {
-		for _, row := range part.rows {
-			row.Section = part.section
-			out = append(out, row)
-		}
-	}
-	return out
+	return slices.Concat(
+		models.Broker.With(brokerReplication, brokerLog, brokerCluster),
+		models.Topic.With(topicRows),
+		models.ProducerSection.With(producerRows),
+		models.ConsumerSection.With(consumerRows),
+	)
 }

@@ -65,16 +65,7 @@ func (c *Controller) reassigned(s *metadata.State, target []int32) *metadata.Par
 }
 
 // beyond is what of a is not in b, ascending.
-func beyond(a, b []int32) []int32 {
-	var out []int32
-	for _, id := range a {
-		if !slices.Contains(b, id) {
-			out = append(out, id)
-		}
-	}
-	slices.Sort(out)
-	return out
-}
+func beyond(a, b []int32) []int32 { return slices.Sorted(slices.Values(outside(a, b))) }
 
 // complete is completeReassignmentIfNeeded: when all of the new assignment are in the ISR, the others leave
 // the assignment and the ISR.

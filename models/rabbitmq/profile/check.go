@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 )
 
@@ -84,14 +85,7 @@ func (c *checker) problem(at models.Pos, path string, format i18n.Msg, args ...a
 	c.add(models.Problem{Pos: at, Path: path}.With(i18n.Textf(format, args...)))
 }
 
-func (c *checker) add(p models.Problem) {
-	for _, q := range c.out {
-		if q == p {
-			return
-		}
-	}
-	c.out = append(c.out, p)
-}
+func (c *checker) add(p models.Problem) { c.out = sliceutil.AppendNew(c.out, p) }
 
 // place is where a key is written, or the entry itself.
 func (c *checker) place(written models.Settings, key string) models.Pos {

@@ -5,6 +5,7 @@
 package profile
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/models"
@@ -110,18 +111,11 @@ var topology = []models.Setting{
 }
 
 func settings() []models.Setting {
-	var out []models.Setting
-	for _, part := range []struct {
-		section models.Section
-		rows    []models.Setting
-	}{
-		{models.Broker, brokerRows}, {models.Queue, queueRows}, {models.Policy, policyRows},
-		{models.ProducerSection, producerRows}, {models.ConsumerSection, consumerRows},
-	} {
-		for _, row := range part.rows {
-			row.Section = part.section
-			out = append(out, row)
-		}
-	}
-	return out
+	return slices.Concat(
+		models.Broker.With(brokerRows),
+		models.Queue.With(queueRows),
+		models.Policy.With(policyRows),
+		models.ProducerSection.With(producerRows),
+		models.ConsumerSection.With(consumerRows),
+	)
 }

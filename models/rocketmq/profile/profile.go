@@ -4,6 +4,7 @@
 package profile
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/models"
@@ -123,20 +124,12 @@ var topicRows = []models.Setting{
 }
 
 func settings() []models.Setting {
-	var out []models.Setting
-	for _, part := range []struct {
-		section models.Section
-		rows    []models.Setting
-	}{
-		{models.Broker, brokerStore}, {models.Broker, brokerHA}, {models.Broker, brokerServing}, {models.Broker, brokerCleaning},
-		{models.Broker, brokerTransactions},
-		{models.Broker, actingRows}, {models.Broker, controllerRows}, {models.Topic, topicRows}, {models.ProducerSection, producerRows}, {models.ConsumerSection, consumerRows},
-		{models.Broker, popBroker}, {models.ConsumerSection, popConsumer},
-	} {
-		for _, row := range part.rows {
-			row.Section = part.section
-			out = append(out, row)
-		}
-	}
-	return out
+	return slices.Concat(
+		models.Broker.With(brokerStore, brokerHA, brokerServing, brokerCleaning, brokerTransactions, actingRows, controllerRows),
+		models.Topic.With(topicRows),
+		models.ProducerSection.With(producerRows),
+		models.ConsumerSection.With(consumerRows),
+		models.Broker.With(popBroker),
+		models.ConsumerSection.With(popConsumer),
+	)
 }

@@ -84,7 +84,7 @@ func (s *Store) lists(topic string, id int32, offset, off int64) bool {
 			defer f.Close()
 			var b [EntrySize]byte
 			_, err := f.ReadAt(b[:], at)
-			return err == nil && entryAt(b[:]).Offset == off && entryAt(b[:]).Size > 0
+			return err == nil && EntryOf(b[:]).Offset == off && EntryOf(b[:]).Size > 0
 		}
 	}
 	return false

@@ -24,7 +24,8 @@ func (e Entry) put(b []byte) {
 	binary.BigEndian.PutUint64(b[12:], uint64(e.TagsCode))
 }
 
-func entryAt(b []byte) Entry {
+// EntryOf reads a consume queue entry.
+func EntryOf(b []byte) Entry {
 	return Entry{
 		Offset:   int64(binary.BigEndian.Uint64(b)),
 		Size:     int32(binary.BigEndian.Uint32(b[8:])),
@@ -227,7 +228,7 @@ func (q *Queue) Entry(offset int64) (Entry, bool) {
 	if q.entries(offset, 1, b[:]) == nil {
 		return Entry{}, false
 	}
-	return entryAt(b[:]), true
+	return EntryOf(b[:]), true
 }
 
 // rollNext is the first offset of the next file (ConsumeQueue.rollNextFile).
@@ -265,7 +266,7 @@ func (q *Queue) scan(m *mappedFile) int64 {
 			return pos
 		}
 		for ; len(b) > 0; b = b[EntrySize:] {
-			e := entryAt(b)
+			e := EntryOf(b)
 			if !e.valid() {
 				return pos
 			}
@@ -292,7 +293,7 @@ func (q *Queue) truncateAt(phys int64) error {
 			if _, err := m.f.ReadAt(b[:], pos); err != nil {
 				return err
 			}
-			e := entryAt(b[:])
+			e := EntryOf(b[:])
 			if pos == 0 && e.Offset >= phys {
 				break
 			}
@@ -330,7 +331,7 @@ func (q *Queue) correctMin(phys int64) {
 		if _, err := m.f.ReadAt(b[:], pos); err != nil {
 			return
 		}
-		if entryAt(b[:]).Offset >= phys {
+		if EntryOf(b[:]).Offset >= phys {
 			q.minByte = m.from + pos
 			return
 		}
@@ -347,7 +348,7 @@ func (q *Queue) deleteBefore(phys int64) error {
 		if _, err := m.f.ReadAt(b[:], q.files.size-EntrySize); err != nil {
 			return err
 		}
-		if entryAt(b[:]).Offset >= phys {
+		if EntryOf(b[:]).Offset >= phys {
 			break
 		}
 		if err := q.files.removeFirst(WhyRetention); err != nil {

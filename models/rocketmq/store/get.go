@@ -112,7 +112,7 @@ func (s *Store) collect(q *Queue, offset int64, maxCount int, match func(int64) 
 		b := q.entries(offset+int64(seen), n, s.entries[:])
 		more = len(b) == n*EntrySize // else the queue ends there, or its file
 		for ; len(b) > 0; b = b[EntrySize:] {
-			e := entryAt(b)
+			e := EntryOf(b)
 			last = e.Offset
 			if e.Offset < skipTo {
 				seen++

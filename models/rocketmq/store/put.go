@@ -128,7 +128,7 @@ func (s *Store) write(f *mappedFile, m *Message, size int, k *known, q *Queue, n
 		r.QueueOffset = q.next
 		q.next++
 	}
-	crc := bodyCRC(s.a.Peek(m.Body))
+	crc := BodyCRC(s.a.Peek(m.Body))
 	if !s.writeRecord(f, m, r, crc) {
 		*r = Put{Status: CreateMappedFileFailed}
 		return false

@@ -91,8 +91,8 @@ func (m *Message) size() int {
 	return Overhead + int(m.Body.Len) + len(m.Topic) + len(m.Properties)
 }
 
-// bodyCRC is UtilAll.crc32: CRC-32 without the sign bit.
-func bodyCRC(b []byte) uint32 {
+// BodyCRC is UtilAll.crc32: CRC-32 without the sign bit.
+func BodyCRC(b []byte) uint32 {
 	if len(b) == 0 {
 		return 0
 	}

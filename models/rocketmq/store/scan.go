@@ -29,7 +29,7 @@ func scanLog(v *volume, log string, head int64, visit func(off int64, r *Record,
 			continue
 		}
 		_, _, err := scanRecords(v.arena(), f, f.Size(), false, head, func(pos int64, c *Cursor) {
-			if body := c.BodyBytes(); bodyCRC(body) == c.Record.CRC() || len(body) == 0 {
+			if body := c.BodyBytes(); BodyCRC(body) == c.Record.CRC() || len(body) == 0 {
 				visit(from+pos, &c.Record, body)
 			}
 		})

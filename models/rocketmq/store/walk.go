@@ -40,7 +40,7 @@ func Walk(r io.ReaderAt, size int64, visit func(pos int64, rec *Record, body []b
 			return pos, v, nil
 		}
 		body := c.BodyBytes()
-		visit(pos, &c.Record, body, len(body) == 0 || bodyCRC(body) == c.Record.CRC())
+		visit(pos, &c.Record, body, len(body) == 0 || BodyCRC(body) == c.Record.CRC())
 		pos += n
 	}
 }
@@ -55,12 +55,6 @@ func Decode(b []byte) (Record, bool) {
 
 // BeginsRecord says whether eight bytes are a size and the magic of a record.
 func BeginsRecord(b []byte) bool { return binary.BigEndian.Uint32(b[4:]) == magicMessage }
-
-// BodyCRC is BODYCRC of a body.
-func BodyCRC(body []byte) uint32 { return bodyCRC(body) }
-
-// EntryOf reads a consume queue entry.
-func EntryOf(b []byte) Entry { return entryAt(b) }
 
 // FileName is the name of the mapped file that begins at an offset.
 func FileName(from int64) string { return fileName("", from)[1:] }

@@ -109,6 +109,9 @@ func (k *call) answer(r kmsg.Response) {
 	k.end(fingerprint(k.out))
 }
 
+// answerAfterLook sends a response that is ready, once the broker has shown that it responds.
+func (k *call) answerAfterLook(r kmsg.Response) { k.c.look(func() { k.answer(r) }) }
+
 // fingerprint returns the checksum of a response frame, without its size and correlation ID.
 func fingerprint(frame []byte) uint32 { return crc32.ChecksumIEEE(frame[8:]) }
 

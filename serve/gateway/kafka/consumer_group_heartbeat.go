@@ -25,7 +25,7 @@ func (k *call) consumerHeartbeat(q *kmsg.ConsumerGroupHeartbeatRequest) {
 	if e != wire.None {
 		r := kmsg.NewPtrConsumerGroupHeartbeatResponse()
 		r.ErrorCode = int16(e)
-		k.c.look(func() { k.answer(r) })
+		k.answerAfterLook(r)
 		return
 	}
 	if m.Topics != nil {

@@ -45,7 +45,7 @@ func (k *call) createTopics(q *kmsg.CreateTopicsRequest) {
 		r.Topics = append(r.Topics, item)
 	}
 	if len(m.Topics) == 0 {
-		k.c.look(func() { k.answer(r) })
+		k.answerAfterLook(r)
 		return
 	}
 	k.create(m, func(results []wire.CreatedTopic) {

@@ -28,7 +28,7 @@ func (k *call) deleteGroups(q *kmsg.DeleteGroupsRequest) {
 		})
 	}
 	if len(q.Groups) == 0 {
-		k.c.look(func() { k.answer(r) })
+		k.answerAfterLook(r)
 		return
 	}
 	next(0)

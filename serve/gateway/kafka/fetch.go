@@ -4,7 +4,6 @@ import (
 	"github.com/twmb/franz-go/pkg/kmsg"
 
 	"github.com/mqsim/mqsim/models/kafka/wire"
-	"github.com/mqsim/mqsim/sim"
 )
 
 // maxFetch is fetch.max.bytes of a broker.
@@ -24,7 +23,7 @@ func (k *call) fetch(q *kmsg.FetchRequest) {
 	if refusal != wire.None {
 		r := kmsg.NewPtrFetchResponse()
 		r.ErrorCode = int16(refusal)
-		k.c.look(func() { k.answer(r) })
+		k.answerAfterLook(r)
 		return
 	}
 	k.c.RepeatRead() // a fetch session names only the partitions that have changed
@@ -69,7 +68,7 @@ func (k *call) fetched(session *fetchSession, m *wire.FetchResponse) {
 		if p.Err == wire.OffsetOutOfRange {
 			part.LogStartOffset = -1
 		}
-		part.RecordBatches = g.bytesOf(p.Refs, int(p.Bytes))
+		part.RecordBatches = g.W.Arena.Join(p.Refs, int(p.Bytes))
 		if n := p.Note; n != nil {
 			if n.Diverging {
 				part.DivergingEpoch.Epoch, part.DivergingEpoch.EndOffset = n.DivergingEpoch, n.DivergingEnd
@@ -96,13 +95,4 @@ func (k *call) fetched(session *fetchSession, m *wire.FetchResponse) {
 		r.Brokers = append(r.Brokers, b)
 	}
 	k.answerWith(r, uint32(sense))
-}
-
-// bytesOf copies extents into one piece.
-func (g *Gateway) bytesOf(refs []sim.Ref, size int) []byte {
-	out := make([]byte, 0, size)
-	for _, r := range refs {
-		out = append(out, g.W.Arena.Bytes(r)...)
-	}
-	return out
 }

@@ -43,7 +43,7 @@ func (k *call) findCoordinator(q *kmsg.FindCoordinatorRequest) {
 		})
 	}
 	if len(names) == 0 {
-		k.c.look(func() { k.answer(r) })
+		k.answerAfterLook(r)
 		return
 	}
 	next(0)

@@ -16,7 +16,7 @@ func (k *call) initProducerID(q *kmsg.InitProducerIDRequest) {
 	if e := k.checkProducer(q); e != wire.None {
 		r := kmsg.NewPtrInitProducerIDResponse()
 		r.ErrorCode, r.ProducerID, r.ProducerEpoch = int16(e), -1, -1
-		k.c.look(func() { k.answer(r) })
+		k.answerAfterLook(r)
 		return
 	}
 	k.c.ask(m, func(a wire.Response) {

@@ -19,7 +19,7 @@ func (k *call) join(q *kmsg.JoinGroupRequest) {
 	if e := k.checkJoin(q); e != wire.None {
 		r := kmsg.NewPtrJoinGroupResponse()
 		r.ErrorCode, r.MemberID = int16(e), q.MemberID
-		k.c.look(func() { k.answer(r) })
+		k.answerAfterLook(r)
 		return
 	}
 	if groups := k.g.c.Groups(k.c.broker); groups != nil && groups.Owns(q.Group) {

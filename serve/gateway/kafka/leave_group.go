@@ -38,7 +38,7 @@ func (k *call) leave(q *kmsg.LeaveGroupRequest) {
 		})
 	}
 	if len(members) == 0 {
-		k.c.look(func() { k.answer(r) })
+		k.answerAfterLook(r)
 		return
 	}
 	next(0)

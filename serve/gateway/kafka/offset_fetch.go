@@ -54,7 +54,7 @@ func (k *call) fetchOffsets(q *kmsg.OffsetFetchRequest) {
 		})
 	}
 	if len(groups) == 0 {
-		k.c.look(func() { k.answer(r) })
+		k.answerAfterLook(r)
 		return
 	}
 	next(0)

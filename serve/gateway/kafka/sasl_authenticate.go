@@ -26,7 +26,7 @@ func (k *call) saslAuthenticate(q *kmsg.SASLAuthenticateRequest) {
 	} else {
 		r.ErrorCode, r.ErrorMessage, k.last = int16(saslAuthenticationFailed), new("Authentication failed: Invalid username or password"), true
 	}
-	k.c.look(func() { k.answer(r) })
+	k.answerAfterLook(r)
 }
 
 // bareToken serves a token of a client from before SaslAuthenticate (KIP-152). A failure has no response.

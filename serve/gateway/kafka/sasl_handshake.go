@@ -37,5 +37,5 @@ func (k *call) saslHandshake(q *kmsg.SASLHandshakeRequest) {
 	default:
 		l.mechanism, l.bare = i+1, k.version == 0
 	}
-	k.c.look(func() { k.answer(r) })
+	k.answerAfterLook(r)
 }

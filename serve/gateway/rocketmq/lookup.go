@@ -52,16 +52,7 @@ func (g *Gateway) record(h *sim.Host, at int64) []byte {
 		return nil
 	}
 	refs, _ := log.ReadRange(at, int(cur.Record.Size()), nil)
-	return g.join(refs, int(cur.Record.Size()))
-}
-
-// join copies extents into one piece.
-func (g *Gateway) join(refs []sim.Ref, size int) []byte {
-	out := make([]byte, 0, size)
-	for _, r := range refs {
-		out = append(out, g.W.Arena.Bytes(r)...)
-	}
-	return out
+	return g.W.Arena.Join(refs, int(cur.Record.Size()))
 }
 
 // storeHost is the address of a door as records have it. An IPv6 address has no room there.

@@ -116,7 +116,7 @@ func (k *call) knownTopic(name string) *wire.TopicConfig {
 // the retry topic appears under its original topic, and carries its receipt in the property POP_CK.
 func (k *call) popped(q *wire.PopMessageRequest, s *subscription, m *wire.PopMessageResponse) {
 	r := answerTo(m)
-	records, cur := k.g.join(m.Refs, int(m.Bytes)), store.NewCursor(&k.g.W.Arena, m.Refs)
+	records, cur := k.g.W.Arena.Join(m.Refs, int(m.Bytes)), store.NewCursor(&k.g.W.Arena, m.Refs)
 	var starts, offsets []string
 	for _, part := range m.Parts {
 		at, retry := place{q.Group, part.Topic, k.c.brokers, part.ID}, 0

@@ -100,7 +100,7 @@ func (k *call) pulled(at place, s *subscription, m *wire.PullMessageResponse) {
 
 // records returns a copy of the pulled records, and records their delivery.
 func (k *call) records(at place, s *subscription, m *wire.PullMessageResponse) []byte {
-	body := k.g.join(m.Refs, int(m.Bytes))
+	body := k.g.W.Arena.Join(m.Refs, int(m.Bytes))
 	for cur := store.NewCursor(&k.g.W.Arena, m.Refs); cur.Left() > 0; {
 		from := cur.Pos()
 		if cur.Next(false) != store.Good {

@@ -25,7 +25,7 @@ func (rel *Release) Set(name string, value *source.Tree) {
 			value.Tag = "!!bool"
 		}
 	}
-	rel.Values = cmp.Or(rel.Values, &source.Tree{Kind: source.Mapping, At: rel.At}).Clone()
+	rel.Values = cmp.Or(rel.Values, source.Object(rel.At)).Clone()
 	t := rel.Values
 	for _, step := range steps {
 		if i, err := strconv.Atoi(strings.Trim(step, "[]")); err == nil && step[0] == '[' && i < source.MaxLoop {

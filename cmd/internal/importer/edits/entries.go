@@ -106,7 +106,7 @@ var (
 
 // Split returns the entries of a file.
 func Split(name, text string) []*Entry {
-	s, at := &splitter{}, source.Place{File: name, Line: 1, Col: 1}
+	s, at := &splitter{}, source.StartOf(name)
 	root := cursor{variable: -1}
 	isTemplate := chartTemplate.MatchString(filepath.ToSlash(name)) && strings.Contains(text, "{{")
 

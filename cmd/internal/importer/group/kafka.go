@@ -41,7 +41,7 @@ func (r *Grouper) dropKRaftSettings(m *deployment.Machine) {
 	}
 	switch it := cmp.Or(m.Items.Find("process.roles"), &m.Items[first]); {
 	case m.Items.Get("zookeeper.connect") != "":
-		r.Log.Warn(it.At, cmp.Or(it.As, it.Name), "Kafka %s has no KRaft mode, so it ignores the settings for it and uses ZooKeeper", number)
+		r.Log.Warn(it.At, it.Spelling(), "Kafka %s has no KRaft mode, so it ignores the settings for it and uses ZooKeeper", number)
 		m.Items = slices.DeleteFunc(m.Items, ofKRaft)
 	case r.Options.Version == "" && (m.UnreadImage || m.Version.From == source.Assumed):
 		m.Version.Number = "" // the settings show that this is not Kafka's version

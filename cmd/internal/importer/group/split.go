@@ -38,7 +38,7 @@ func (r *Grouper) splitClusters(machines []*deployment.Machine) (shared []*deplo
 		if k := keyOf(m); m.Role == "broker" && keys[m] != "" && names[k] == "" {
 			it := m.Items.Find("zookeeper.connect")
 			if i := slices.IndexFunc(order, func(o string) bool { return source.Within(o, groups.Root(keys[m])) }); i >= 0 && it != nil {
-				r.Log.Warn(it.At, cmp.Or(it.As, it.Name),
+				r.Log.Warn(it.At, it.Spelling(),
 					"%s and %s have different chroot paths in ZooKeeper, so they are separate clusters", m.Label(), source.Short(names[order[i]]))
 			}
 			names[k], order = m.Name, append(order, k)

@@ -1,7 +1,6 @@
 package image
 
 import (
-	"cmp"
 	"path"
 	"slices"
 	"strings"
@@ -116,7 +115,7 @@ const computedAtStart i18n.Msg = "the value is computed when the container start
 // accountForAddresses names the variables of the user's shell on which the identity or the addresses of a Compose service depend.
 func (s *Server) accountForAddresses() {
 	for _, it := range append(slices.Concat(s.Machine.Defaults, s.Machine.Items), s.Machine.Cookie, s.Machine.ClusterID) {
-		variable, key := ShellVariable.FindStringSubmatch(it.Value), cmp.Or(it.As, it.Name)
+		variable, key := ShellVariable.FindStringSubmatch(it.Value), it.Spelling()
 		if variable != nil && s.Network != nil && s.Env.Has(key) && !s.Trace.Variables[key] && (it.As == "" || addressItem.MatchString(it.Name)) {
 			s.r.Log.Warn(it.At, key, "no file sets the variable %s, so this value was not checked", variable[1])
 		} else if s.Network != nil && strings.Contains(it.Value, source.UnknownValue) && identityItem.MatchString(it.Name) &&
@@ -345,7 +344,7 @@ func (s *Server) mayConfigure(f deployment.MountedFile) bool {
 // accountForExamples names the examples that stand in for a container's files of variables.
 func (r *Reader) accountForExamples(c *deployment.Container, model string) {
 	for _, file := range c.Examples {
-		r.Log.Assume(model, source.Place{File: file, Line: 1, Col: 1}, "", "the file of variables is missing, so those of this example are assumed")
+		r.Log.Assume(model, source.StartOf(file), "", "the file of variables is missing, so those of this example are assumed")
 	}
 }
 

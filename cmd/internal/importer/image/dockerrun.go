@@ -57,7 +57,7 @@ func relocate(service *source.Tree, folder string) {
 
 // serviceOf turns the arguments of docker run into a Compose service.
 func serviceOf(args []shell.Word, at source.Place) *source.Tree {
-	service := &source.Tree{Kind: source.Mapping, At: at}
+	service := source.Object(at)
 	add := func(name string, value *source.Tree) {
 		if !service.Has(name) {
 			service.Set(source.Key{Name: name, At: value.At, Value: &source.Tree{Kind: source.List, At: value.At}})
@@ -97,7 +97,7 @@ func serviceOf(args []shell.Word, at source.Place) *source.Tree {
 
 // longVolume turns the value of --mount into the long form of a volume.
 func longVolume(value *source.Tree) *source.Tree {
-	out := &source.Tree{Kind: source.Mapping, At: value.At}
+	out := source.Object(value.At)
 	for _, pair := range strings.Split(value.Text, ",") {
 		name, text, _ := strings.Cut(pair, "=")
 		name = cmp.Or(map[string]string{"src": "source", "dst": "target", "destination": "target"}[name], name)

@@ -104,7 +104,7 @@ func (r *Reader) RunScript(f source.File, unknown source.Items) *deployment.Cont
 		}
 	}
 	args := slices.Repeat([]shell.Word{{Text: source.Opaque, At: f.At}}, count+1) // with $0
-	r.ShellOf(h, nil).Start(append(InShell(&source.Tree{Text: f.Text, At: f.At, From: f.At}), args...))
+	r.ShellOf(h, nil).Start(append(InShell(f.Scalar()), args...))
 	return h
 }
 

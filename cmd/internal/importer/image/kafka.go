@@ -212,7 +212,7 @@ func (s *Server) logDirectories(p *product.Preset, all source.Items, withVariabl
 func (s *Server) withImageDirectory(all source.Items, withVariables bool, usual []string) (source.Items, []string) {
 	ofImage := (s.Sample && !s.Trace.ListsVariables && !s.Trace.Incomplete()) || (len(s.Visited) == 0 && len(usual) > 0 && usual[0] != defaultLogDir)
 	if it := s.Machine.Items.Find("log.dir"); it != nil && !s.Machine.Items.Has("log.dirs") && ofImage && !s.Machine.Installed {
-		s.r.Log.Warn(it.At, cmp.Or(it.As, it.Name), "this setting has no effect, because the image sets log.dirs")
+		s.r.Log.Warn(it.At, it.Spelling(), "this setting has no effect, because the image sets log.dirs")
 		all = all.Without("log.dir")
 		if s.Sample {
 			usual = []string{defaultLogDir}

@@ -150,7 +150,7 @@ func (r *Reader) readServer(c *deployment.Container, m *deployment.Machine) {
 		r.Log.Assume(m.Model, v.At, c.Name, "the data directory is not known, so the volume at %s is assumed to hold it", source.Short(v.Target))
 	}
 	if c.Built != nil && !m.Items.Has("brokerRole") { // a role may override the image's
-		r.Files.Used[source.Place{File: c.Built.File, Line: 1, Col: 1}] = true // crossCheck then searches it
+		r.Files.Used[source.StartOf(c.Built.File)] = true // crossCheck then searches it
 	}
 	s.checkImageVolumes()
 	describeVolume(c, m)

@@ -280,7 +280,7 @@ func (r *Reader) adminTool(c *deployment.Container, call *shell.Call) bool {
 	if len(operands) < 2 || operands[0] != "declare" {
 		return harmlessControl.MatchString(source.FirstOr(operands, "help"))
 	}
-	t := &source.Tree{Kind: source.Mapping, At: call.At}
+	t := source.Object(call.At)
 	t.Set(source.Key{Name: "vhost", At: call.At, Value: &source.Tree{Text: call.Option("-V", "--vhost")}})
 	for _, pair := range operands[2:] {
 		name, value, _ := strings.Cut(pair, "=")

@@ -42,9 +42,9 @@ func (r *Store) createdConfigMap(by source.Place, name string) *source.Tree {
 
 // commandData returns the data of a kubectl create configmap; nil if one of its files is missing.
 func (r *Store) commandData(manifest, at source.Place, command string) *source.Tree {
-	data := &source.Tree{Kind: source.Mapping, At: at}
+	data := source.Object(at)
 	set := func(name string, f source.File) {
-		data.Set(source.Key{Name: name, At: f.At, Value: &source.Tree{Text: f.Text, At: f.At, From: f.At}})
+		data.Set(source.Key{Name: name, At: f.At, Value: f.Scalar()})
 	}
 	for _, option := range fromOption.FindAllStringSubmatch(command, -1) {
 		name, value, named := strings.Cut(option[2], "=")
@@ -81,14 +81,14 @@ func (r *Store) commandData(manifest, at source.Place, command string) *source.T
 
 // standIns returns nearby files for the keys that a pod takes from a ConfigMap which was not found; nil if one has none.
 func (r *Store) standIns(ref *source.Tree, keys []string) *source.Tree {
-	data := &source.Tree{Kind: source.Mapping, At: ref.At}
+	data := source.Object(ref.At)
 	for _, name := range slices.DeleteFunc(keys, func(name string) bool { return !source.IsConfig(name) }) {
 		f := r.nearby.NearbyFile(ref.At, name)
 		if f.At.IsZero() {
 			return nil
 		}
 		r.Log.Unread("", ref.At, name, "%s was not found, so %s is read in its place", "ConfigMap "+source.Short(ref.Str("name")), source.Short(f.At.File))
-		data.Set(source.Key{Name: name, At: f.At, Value: &source.Tree{Text: f.Text, At: f.At, From: f.At}})
+		data.Set(source.Key{Name: name, At: f.At, Value: f.Scalar()})
 	}
 	if len(data.Keys) == 0 {
 		return nil

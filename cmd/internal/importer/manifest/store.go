@@ -300,7 +300,7 @@ func (r *Store) SecretFiles(by *source.Tree, name string) *source.Tree {
 	out := &source.Tree{Kind: source.Mapping}
 	for _, k := range t.Pairs("data") {
 		if text, err := base64.StdEncoding.DecodeString(k.Value.Str()); err == nil && isFile(k) {
-			at := source.Place{File: k.At.File + "#" + k.Name, Line: 1, Col: 1}
+			at := source.StartOf(k.At.File + "#" + k.Name)
 			out.Set(source.Key{Name: k.Name, At: k.At, Value: &source.Tree{Text: string(text), At: at, From: at}})
 		}
 	}

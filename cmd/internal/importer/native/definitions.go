@@ -38,7 +38,7 @@ func (r *Reader) ReadDefinitions(t *source.Tree) {
 	}
 	listed := t.Kind == source.List // by the management API, which tells the type that a queue has
 	if listed {
-		whole := &source.Tree{Kind: source.Mapping, At: t.At}
+		whole := source.Object(t.At)
 		name := "queues"
 		if t.List[0].Has("pattern") {
 			name = "policies"

@@ -1,7 +1,6 @@
 package native
 
 import (
-	"cmp"
 	"strings"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
@@ -44,7 +43,7 @@ func (r *Reader) CheckForm(t *models.Table, section models.Section, it source.It
 	}
 	for _, f := range valueForms {
 		if f.model == t.Model && f.name.MatchString(it.Name) && !f.value.MatchString(value) {
-			r.Log.Assume(t.Model, it.At, cmp.Or(it.As, it.Name),
+			r.Log.Assume(t.Model, it.At, it.Spelling(),
 				"the value does not have the form %s, so the server probably does not start; it is simulated as running", f.shown)
 			return
 		}

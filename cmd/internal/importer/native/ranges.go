@@ -80,7 +80,7 @@ func (r *Reader) Fitted(model string, set *models.Setting, it source.Item) sourc
 	}
 	before, _ := strconv.ParseFloat(text, 64) // nearestValue has parsed it
 	if after, _ := strconv.ParseFloat(nearest, 64); after != before {
-		r.Log.Assume(model, it.At, cmp.Or(it.As, it.Name),
+		r.Log.Assume(model, it.At, it.Spelling(),
 			"the value is outside the range or precision of the simulation; the nearest supported value, %s, is used", nearest)
 		it.Written, it.Why = text, i18n.Textf("nearest to %s", source.Short(text))
 	}

@@ -96,7 +96,7 @@ func (r *Finder) DepthInRepository(at source.Place) int {
 
 // ChartIn returns the place of Chart.yaml in a folder, or zero if the folder holds no chart. werf needs no such file.
 func (r *Finder) ChartIn(by source.Place, folder string) source.Place {
-	at := source.Place{File: source.Resolve(by, folder+"/Chart.yaml"), Line: 1, Col: 1}
+	at := source.StartOf(source.Resolve(by, folder+"/Chart.yaml"))
 	if r.Files.Exists(at, "Chart.yaml") || (filepath.Base(filepath.Dir(at.File)) == ".helm" && len(r.Files.Entries(at, ".")) > 0) {
 		return at
 	}

@@ -1,6 +1,7 @@
 package product
 
 import (
+	"math"
 	"strconv"
 	"strings"
 
@@ -17,22 +18,9 @@ func Nearest(t *models.Table, number string, allowed func(*models.VersionLine) b
 			}
 		}
 	}
-	var best *models.VersionLine
-	least := 0
-	for i := range t.Versions {
-		line := &t.Versions[i]
-		if !allowed(line) {
-			continue
-		}
-		d := difference(t, number, line.Last) + 4*Distance(number, line.Last)
-		if best == nil || d < least {
-			best, least = line, d
-		}
-	}
-	if best == nil {
-		best = &t.Versions[len(t.Versions)-1]
-	}
-	return best
+	return Cheapest(t, allowed, func(line *models.VersionLine) int {
+		return difference(t, number, line.Last) + 4*Distance(number, line.Last)
+	})
 }
 
 // difference counts the historical behaviours that went or came between two versions, and the settings. Defaults that changed
@@ -70,4 +58,19 @@ func Distance(a, b string) int {
 
 func inRange(w models.QuirkRange, v string) bool {
 	return (w.Since == "" || models.CompareVersions(v, w.Since) >= 0) && (w.Until == "" || models.CompareVersions(v, w.Until) < 0)
+}
+
+// Cheapest returns the first of the allowed version lines that cost least, or the latest line if none is allowed.
+func Cheapest(t *models.Table, allowed func(*models.VersionLine) bool, cost func(*models.VersionLine) int) *models.VersionLine {
+	best, least := &t.Versions[len(t.Versions)-1], math.MaxInt
+	for i := range t.Versions {
+		line := &t.Versions[i]
+		if !allowed(line) {
+			continue
+		}
+		if own := cost(line); own < least {
+			best, least = line, own
+		}
+	}
+	return best
 }

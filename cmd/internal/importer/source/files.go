@@ -63,6 +63,9 @@ type File struct {
 	Text string
 }
 
+// Scalar returns the whole text as one value.
+func (f File) Scalar() *Tree { return &Tree{Text: f.Text, At: f.At, From: f.At} }
+
 // Resolve returns the path of a file that another one names.
 func Resolve(by Place, name string) string {
 	name = filepath.FromSlash(name)

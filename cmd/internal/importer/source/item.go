@@ -1,6 +1,7 @@
 package source
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -21,6 +22,9 @@ type Item struct {
 	Quoted      bool        // rabbitmq.conf has the value in double quotation marks, which the node does not remove
 	InConf      bool        // a line of rabbitmq.conf
 }
+
+// Spelling returns the name as the file spells it.
+func (it Item) Spelling() string { return cmp.Or(it.As, it.Name) }
 
 // Items are settings in order of appearance. As the brokers read them, the last one of a name counts.
 type Items []Item

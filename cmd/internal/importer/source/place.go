@@ -19,6 +19,9 @@ type Place struct {
 	Line, Col int // from 1, in characters
 }
 
+// StartOf returns the place at which a file begins.
+func StartOf(file string) Place { return Place{File: file, Line: 1, Col: 1} }
+
 // String returns FILE:LINE:COLUMN.
 func (p Place) String() string { return fmt.Sprintf("%s:%d:%d", p.File, p.Line, p.Col) }
 

@@ -27,7 +27,7 @@ func (r *Runner) checkBinds(m *deployment.Machine) {
 			r.suspect(m, l.Item,
 				"no file gives the container the address %s, without which the server cannot listen on it and does not start; it is simulated as running", l.Host)
 		case deployment.Loopback(l.Host) && (m.NamedToOthers(l) || m.Network.Publishes(l.Port)):
-			r.Log.Assume(m.Model, l.Item.At, cmp.Or(l.Item.As, l.Item.Name),
+			r.Log.Assume(m.Model, l.Item.At, l.Item.Spelling(),
 				"port %s is open only on localhost, which is the container itself, so neither the host nor other containers reach it; it is simulated as reachable",
 				source.Short(cmp.Or(l.Port, m.Items.Get("clientPort"))))
 		}
@@ -41,7 +41,7 @@ func (r *Runner) checkSharedPorts(machines Servers) {
 		network, ports, from := m.SharedPorts()
 		for _, port := range ports {
 			if other := taken[network+" "+port]; other != nil && other.At != m.At && source.Digits.MatchString(port) {
-				r.Log.Assume(m.Model, cmp.Or(from.At, m.At), cmp.Or(from.As, from.Name),
+				r.Log.Assume(m.Model, cmp.Or(from.At, m.At), from.Spelling(),
 					"%s and %s listen on the same port %s, so only one of them starts on a host; both are simulated", other.Label(), m.Label(), port)
 				break
 			}

@@ -1,7 +1,6 @@
 package startup
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -45,7 +44,7 @@ func (r *Runner) checkConnected(machines Members) {
 			why = "%s and %s have different ZooKeeper addresses; they are simulated as one cluster"
 			first.Complete, m.Complete = false, false // they may be two clusters, each of which works
 		}
-		r.Log.Assume(m.Model, source.OrPlace(it.At, m.At), cmp.Or(it.As, it.Name), why, m.Label(), first.Label())
+		r.Log.Assume(m.Model, source.OrPlace(it.At, m.At), it.Spelling(), why, m.Label(), first.Label())
 		groups.Join([]string{keys[first], keys[m]})
 	}
 }

@@ -102,7 +102,7 @@ func (s serverCheck) checkNamedFiles() {
 		case listable && m != nil && m.Source != "" && m.Files == nil && m.Written == nil && !m.Layer:
 			name := path.Join(m.Source, it.Value[len(m.Target):])
 			if !slices.Contains(s.r.Files.List(m.At, path.Dir(name)), path.Base(name)) && !s.r.Files.Refused(m.At, name) {
-				s.r.Log.Assume(s.Machine.Model, m.At, cmp.Or(it.As, it.Name),
+				s.r.Log.Assume(s.Machine.Model, m.At, it.Spelling(),
 					"%s was not found, and the server does not start without it; it is assumed to be there at run time", source.Short(name))
 				return
 			}
@@ -142,7 +142,7 @@ func (s serverCheck) checkOwner() {
 	if it := cmp.Or(s.Machine.Items.Find("log.dirs"), s.Machine.Items.Find("storePathRootDir")); it != nil && v == nil && path.IsAbs(s.DataDir) &&
 		!slices.ContainsFunc(p.Writable, func(dir string) bool { return topFolder.FindString(dir) == topFolder.FindString(s.DataDir) }) &&
 		!imageFolder.MatchString(s.DataDir) {
-		s.r.Log.Assume(s.Machine.Model, it.At, cmp.Or(it.As, it.Name),
+		s.r.Log.Assume(s.Machine.Model, it.At, it.Spelling(),
 			"the image does not run as root, so it probably cannot create %s; the server is simulated as running", source.Short(s.DataDir))
 	}
 	if v == nil || v.Volume == "" || slices.Contains(p.Writable, v.Target) {

@@ -27,7 +27,7 @@ func (r *Runner) broken(m *deployment.Machine, it source.Item, why i18n.Msg, arg
 var serverID = source.AnyOf(`(broker|node)\.id myid dLegerSelfId`)
 
 func (r *Runner) addFault(kind string, m *deployment.Machine, it source.Item, why i18n.Msg, args []any) {
-	text, key := i18n.Textf(why, args...), cmp.Or(it.As, it.Name)
+	text, key := i18n.Textf(why, args...), it.Spelling()
 	if m.UnreadImage && m.InKubernetes && serverID.MatchString(it.Name) {
 		r.Log.Assume(m.Model, it.At, key, "unless the image's script changes this: %s", text)
 		return

@@ -53,7 +53,7 @@ func (k kafkaCheck) checkMode(m *deployment.Machine) {
 	case k.mixesModes(m):
 		k.r.suspect(m, *connect, "this broker uses ZooKeeper and other servers use KRaft; all are simulated with KRaft")
 	case k.KRaft && connect != nil && connect.Value != "" && connect.From == "" && !m.Items.Has("zookeeper.metadata.migration.enable"):
-		k.r.Log.Warn(connect.At, cmp.Or(connect.As, connect.Name), "process.roles is set, so the server uses KRaft and not ZooKeeper")
+		k.r.Log.Warn(connect.At, connect.Spelling(), "process.roles is set, so the server uses KRaft and not ZooKeeper")
 	}
 }
 

@@ -137,7 +137,7 @@ func (s serverCheck) checkCredentials() {
 		case strings.HasPrefix(protocol, "SASL_") && !mentions("jaas", "auth.login.config"):
 			s.r.suspect(s.Machine, *it, stops, i18n.Textf("the listener %s uses SASL and has no JAAS configuration", source.Short(name)))
 		case strings.HasSuffix(protocol, "SSL") && !mentions("keystore", "factory"):
-			s.r.Log.Assume("kafka", it.At, cmp.Or(it.As, it.Name),
+			s.r.Log.Assume("kafka", it.At, it.Spelling(),
 				"the listener %s uses TLS, and no setting names a keystore; it is simulated as working", source.Short(name))
 		}
 	}

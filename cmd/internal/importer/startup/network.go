@@ -1,7 +1,6 @@
 package startup
 
 import (
-	"cmp"
 	"net"
 	"slices"
 	"strings"
@@ -63,7 +62,7 @@ func (c linkCheck) broken(l deployment.Link, why i18n.Msg, args ...any) {
 }
 
 func (c linkCheck) assume(l deployment.Link, why i18n.Msg, args ...any) {
-	c.r.Log.Assume(c.m.Model, l.Item.At, cmp.Or(l.Item.As, l.Item.Name), why, args...)
+	c.r.Log.Assume(c.m.Model, l.Item.At, l.Item.Spelling(), why, args...)
 }
 
 // isFixedAddress says that a link has the fixed IP address of a container.
@@ -163,7 +162,7 @@ func (r *Runner) checkPlaceholders(m *deployment.Machine) {
 				continue
 			}
 			if (l.Host != "" && source.PlaceholderHost.MatchString(l.Host)) || strings.HasPrefix(l.Host, "{") {
-				r.Log.Warn(it.At, cmp.Or(it.As, it.Name), "the value has a placeholder for an address; the cluster is simulated as if it were filled in")
+				r.Log.Warn(it.At, it.Spelling(), "the value has a placeholder for an address; the cluster is simulated as if it were filled in")
 				break
 			}
 		}

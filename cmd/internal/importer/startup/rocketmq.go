@@ -249,7 +249,7 @@ func (r *Runner) checkNameServerList(c RocketMQ) {
 		case addresses != nil && strings.Contains(addresses.Value, ",") && !source.Unset(addresses.Value):
 			r.broken(m, *addresses, "RocketMQ separates addresses with semicolons; the list is read as if it had them")
 		case r.listsTooFew(c, m, addresses, links):
-			r.Log.Assume("rocketmq", addresses.At, cmp.Or(addresses.As, addresses.Name),
+			r.Log.Assume("rocketmq", addresses.At, addresses.Spelling(),
 				"only %d of the %d NameServers are listed; the broker is simulated as registering with all", len(links), len(c.NameServers))
 		default:
 			r.checkLinks(m, links, c.NameServers)

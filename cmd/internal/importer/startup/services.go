@@ -81,10 +81,10 @@ func (p pods) checkLink(l deployment.Link) {
 	why, absent := p.unreachable(l)
 	port, _ := strconv.Atoi(l.Port)
 	if absent && l.Item.Name == "advertised.listeners" && (p.Container.Replicas.Num(1) == 1 || port >= firstNodePort) { // it may be the name of a node
-		p.r.Log.Assume(p.Machine.Model, l.Item.At, cmp.Or(l.Item.As, l.Item.Name),
+		p.r.Log.Assume(p.Machine.Model, l.Item.At, l.Item.Spelling(),
 			"this address needs a Service that the files do not define; it is assumed to exist")
 	} else if !why.IsZero() && (p.hasAlternative(l) || p.reachesMajority(l.Item)) {
-		p.r.Log.Assume(p.Machine.Model, l.Item.At, cmp.Or(l.Item.As, l.Item.Name),
+		p.r.Log.Assume(p.Machine.Model, l.Item.At, l.Item.Spelling(),
 			"%s, so this address reaches no server; the cluster is simulated as if it did", why)
 	} else if !why.IsZero() {
 		report := p.r.broken
@@ -96,7 +96,7 @@ func (p pods) checkLink(l deployment.Link) {
 		p.r.suspect(p.Machine, l.Item,
 			"%s, so this address reaches no server; the cluster is simulated as if it did", i18n.Textf("no Service is called %s", source.Short(l.Host)))
 	} else if target != nil {
-		p.r.Log.Assume(p.Machine.Model, l.Item.At, cmp.Or(l.Item.As, l.Item.Name),
+		p.r.Log.Assume(p.Machine.Model, l.Item.At, l.Item.Spelling(),
 			"this address needs a Service that the files do not define; it is assumed to exist")
 	}
 }
@@ -173,7 +173,7 @@ func (p pods) checkNameServers(addresses *source.Item) {
 		if i := slices.IndexFunc(p.r.Out.Pods, func(o deployment.Pods) bool {
 			return o.Machine.Role == "namesrv" && o.Machine.Count > 1 && manifest.Selects(service, o.Workload)
 		}); i >= 0 && !podOfSet.MatchString(name) {
-			p.r.Log.Assume("rocketmq", addresses.At, cmp.Or(addresses.As, addresses.Name),
+			p.r.Log.Assume("rocketmq", addresses.At, addresses.Spelling(),
 				"only %d of the %d NameServers are listed; the broker is simulated as registering with all", 1, p.r.Out.Pods[i].Machine.Count)
 			return
 		}

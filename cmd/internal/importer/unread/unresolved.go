@@ -1,7 +1,6 @@
 package unread
 
 import (
-	"cmp"
 	"path"
 	"regexp"
 	"slices"
@@ -27,7 +26,7 @@ func (r *Accountant) AccountForPlaceholders() {
 		for _, it := range m.Items {
 			if it.From == "" && shapingSetting.MatchString(it.Name) && source.Unset(it.Value) && !strings.ContainsAny(it.Value, ",;:") &&
 				m.Items.Find(it.Name).At == it.At && !r.Log.WarnedAt(it.At) {
-				r.Log.Assume(m.Model, it.At, cmp.Or(it.As, it.Name), source.UnresolvedValue)
+				r.Log.Assume(m.Model, it.At, it.Spelling(), source.UnresolvedValue)
 			}
 		}
 	}
@@ -52,7 +51,7 @@ func (r *Accountant) AccountForUnchecked() {
 		}
 		for _, it := range list {
 			if undetermined(m, it) && !r.Log.WarnedAt(it.At) && !slices.ContainsFunc(r.Out.Faults, func(f deployment.Fault) bool { return f.At == it.At }) {
-				r.Log.Assume(m.Model, it.At, cmp.Or(it.As, it.Name),
+				r.Log.Assume(m.Model, it.At, it.Spelling(),
 					"the files do not determine this value, so it was not checked; the servers are assumed to start and find each other with it")
 			}
 		}

@@ -3,7 +3,6 @@
 package work
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 
@@ -68,7 +67,7 @@ func (e *Env) SetCount(m *deployment.Machine, t *source.Tree, def int) {
 
 // Deviates notes a setting because of which the real cluster differs from the simulated one.
 func (e *Env) Deviates(it source.Item, why i18n.Msg, args ...any) {
-	e.Log.Assume("kafka", it.At, cmp.Or(it.As, it.Name), why, args...)
+	e.Log.Assume("kafka", it.At, it.Spelling(), why, args...)
 }
 
 // AddServers adds a machine, unless its resource is scaled to zero.

@@ -10,7 +10,6 @@ import (
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/internal/checker/impact"
-	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/models/workload/jepsen"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
@@ -104,7 +103,7 @@ func (r *run) check() {
 		Machines: len(sys.Hosts),
 		Caveats:  []i18n.Text{i18n.Textf("measured on a real cluster of %s %s; causes, guarantees and expectations are not checked", sys.Model, r.spec.Dist.Version)}}
 	for _, w := range r.injector.Windows {
-		in.Faults = append(in.Faults, r.window(w))
+		in.Faults = append(in.Faults, checker.NewFaultWindow(w, r.origin))
 		if w.Operation {
 			op := r.operation(w)
 			r.out.Operations, res.Operations = append(r.out.Operations, op), append(res.Operations, op.Operation)
@@ -122,18 +121,6 @@ func (r *run) check() {
 	}
 	r.out.Result, r.out.Metrics = res, res.Metrics
 	r.out.Faults, r.out.Doubts = res.Faults, res.InvalidTexts()
-}
-
-func (r *run) window(w *faults.Window) checker.FaultWindow {
-	v := checker.FaultWindow{Name: w.Name, Action: w.Action, Hosts: w.Hosts, From: w.From - r.origin, To: workload.Never, Touched: w.Touched,
-		TookHold: w.TookHold, Healed: w.Healed, Absorbed: w.Absorbed, Permanent: w.Permanent, Note: w.Text}
-	if w.Operation {
-		v.Kind = checker.Operation
-	}
-	if w.To >= 0 {
-		v.To = w.To - r.origin
-	}
-	return v
 }
 
 func (r *run) operation(w *faults.Window) Operation {

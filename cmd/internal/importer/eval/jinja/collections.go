@@ -257,7 +257,7 @@ func entries(element func(source.Key) value) builtin {
 
 func (e *expression) combine(v value, args arguments) value {
 	options, ok := arguments{named: args.named}.bind("recursive?")
-	out := &source.Tree{Kind: source.Mapping, At: v.At}
+	out := source.Object(v.At)
 	for _, more := range e.flatten(nil, ListOf(append([]value{v}, args.list...)), 1) {
 		switch {
 		case isUnknown(more):

@@ -166,7 +166,7 @@ func (k *Builder) included(name *source.Tree, inherited []*source.Tree, depth in
 
 // generate adds the ConfigMap or Secret of a generator, or merges it into the one of that name.
 func (k *Builder) generate(generator *source.Tree, kind, section string, resources []*source.Tree) []*source.Tree {
-	data := &source.Tree{Kind: source.Mapping, At: generator.At}
+	data := source.Object(generator.At)
 	set := func(name, text string, at source.Place) {
 		data.Set(source.Key{Name: name, At: at, Value: &source.Tree{Text: text, At: at, From: at}})
 	}

@@ -65,7 +65,7 @@ func strategic(t, patch *source.Tree, builtIn bool) *source.Tree {
 		return strategic(&source.Tree{Kind: source.Mapping}, source.Replaced(patch, source.Object(patch.At, "$patch", "merge")), builtIn)
 	case t == nil || t.Kind != patch.Kind:
 	case t.Kind == source.Mapping:
-		out := t.Overlay(&source.Tree{Kind: source.Mapping, At: patch.At})
+		out := t.Overlay(source.Object(patch.At))
 		for _, k := range patch.Keys {
 			if k.Name != "$patch" {
 				k.Value = strategic(t.Peek(k.Name), k.Value, builtIn)

@@ -270,7 +270,7 @@ func (p *ansibleProject) moleculeInventory() *source.Tree {
 	if len(scenario.Items("platforms")) == 0 {
 		return nil
 	}
-	groups, vars := &source.Tree{Kind: source.Mapping, At: f.At}, scenario.Peek("provisioner", "inventory")
+	groups, vars := source.Object(f.At), scenario.Peek("provisioner", "inventory")
 	for _, platform := range scenario.Items("platforms") {
 		name := platform.Str("name")
 		for _, group := range append(platform.Peek("groups").Texts(), "all") {
@@ -323,7 +323,7 @@ func (p *ansibleProject) loadHosts(inventories, playbooks []*source.Tree) {
 				n = max(n, impliedHosts(p.r.Files.FromDisk(source.Resolve(p.at, name)).Text, playbooks))
 			}
 		}
-		hosts, groups := &source.Tree{Kind: source.Mapping}, &source.Tree{Kind: source.Mapping, At: p.at}
+		hosts, groups := &source.Tree{Kind: source.Mapping}, source.Object(p.at)
 		for i := range cmp.Or(p.r.Options.Nodes, n) {
 			hosts.Set(source.Key{Name: assumedHost + strconv.Itoa(i+1), At: p.at, Value: &source.Tree{Kind: source.Null}})
 		}

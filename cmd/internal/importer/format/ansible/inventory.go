@@ -50,10 +50,10 @@ func ReadINI(text string, at source.Place) *source.Tree {
 	if !source.Settings.Allows(text) { // the reader of settings refuses it
 		return nil
 	}
-	root, section := &source.Tree{Kind: source.Mapping, At: at}, []string{"ungrouped", "hosts"}
+	root, section := source.Object(at), []string{"ungrouped", "hosts"}
 	for i, line := range strings.Split(text, "\n") {
 		where, line := at.Below(i, line), strings.TrimSpace(line)
-		entry, fields := &source.Tree{Kind: source.Mapping, At: where}, []string{line}
+		entry, fields := source.Object(where), []string{line}
 		switch {
 		case line == "" || strings.ContainsAny(line[:1], "#;"):
 			continue
@@ -87,7 +87,7 @@ func ReadINI(text string, at source.Place) *source.Tree {
 // addEntry merges a mapping into the one at a path. Unlike Overlay it does not copy, so a long inventory takes linear time.
 func addEntry(t *source.Tree, path []string, entry *source.Tree) {
 	for _, name := range path {
-		below := cmp.Or(t.Peek(name), &source.Tree{Kind: source.Mapping, At: entry.At})
+		below := cmp.Or(t.Peek(name), source.Object(entry.At))
 		t.Set(source.Key{Name: name, At: entry.At, Value: below})
 		t = below
 	}
@@ -296,7 +296,7 @@ func (r *Reader) variableFiles(by source.Place, name string) (vars []*source.Tre
 	files := append([]string{name, name + ".yml", name + ".yaml"}, r.Files.FilesBelow(by, name, 0)...)
 	files = slices.DeleteFunc(files, func(file string) bool { return !r.reachable(by, file) })
 	if example := cmp.Or(r.nearby.ExampleOf(by, name+".yml"), r.nearby.ExampleOf(by, name)); len(files) == 0 && example != "" {
-		r.Log.Assume("", source.Place{File: source.Resolve(by, example), Line: 1, Col: 1}, "",
+		r.Log.Assume("", source.StartOf(source.Resolve(by, example)), "",
 			"the file of variables is missing, so those of this example are assumed")
 		files = []string{example}
 	}

@@ -76,7 +76,7 @@ func (t *task) unknown() {
 func (t *task) arguments() *source.Tree {
 	args := t.resolved(t.module.Value)
 	if args.Kind == source.Scalar {
-		pairs := &source.Tree{Kind: source.Mapping, At: args.At}
+		pairs := source.Object(args.At)
 		for _, w := range shell.CommandOf(args) {
 			name, value, ok := strings.Cut(w.Text, "=")
 			if !ok {

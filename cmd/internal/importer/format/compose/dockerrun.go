@@ -150,7 +150,7 @@ func (r *Reader) ComposeScript(f source.File) {
 			if replaced {
 				r.Log.Warn(t.At, "", "%s writes this file, so it was read as the script writes it", source.Short(f.At.File))
 			}
-			return replaced || probe.Files.Used[source.Place{File: t.At.File, Line: 1, Col: 1}]
+			return replaced || probe.Files.Used[source.StartOf(t.At.File)]
 		})
 		return
 	}

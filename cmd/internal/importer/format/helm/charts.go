@@ -152,7 +152,7 @@ var settingsKey = source.AnyOf(`config(uration)?(Overrides)? (extra|custom|overr
 
 // dropForeignKeys removes the settings that stand under a key of another chart. Helm accepts any key in silence.
 func (c *chartReader) dropForeignKeys() {
-	kept := &source.Tree{Kind: source.Mapping, At: c.user.At}
+	kept := source.Object(c.user.At)
 	for _, k := range c.user.Pairs() {
 		// Only Bitnami's chart has keys that are named after settings.
 		named := c.preset.Name != "bitnami/kafka" && strings.Contains(product.Dotted(k.Name), ".") &&

@@ -1,7 +1,6 @@
 package helm
 
 import (
-	"cmp"
 	"path"
 	"strings"
 
@@ -59,10 +58,10 @@ func (r *Reader) applyEdits(chart source.Place, model string, servers []*deploym
 			unused := old != nil && old.As != "" && !strings.HasPrefix(old.As, "KAFKA_") && !strings.Contains(templates, ".Values."+old.As)
 			if old == nil || unused {
 				m.Items = append(m.Items, it)
-				r.Log.Assume(model, it.At, cmp.Or(it.As, it.Name),
+				r.Log.Assume(model, it.At, it.Spelling(),
 					"this template was not rendered, and its setting is assumed to apply to all brokers; pass the output of helm template")
 			} else if old.Value != it.Value {
-				r.Log.Unread(model, it.At, cmp.Or(it.As, it.Name),
+				r.Log.Unread(model, it.At, it.Spelling(),
 					"this template was not rendered, and another value is simulated; pass the output of helm template")
 			}
 		}

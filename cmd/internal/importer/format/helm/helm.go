@@ -155,7 +155,7 @@ func describesServers(rel deployment.Release, named string) bool {
 // Read reads a release of a broker's chart, or of a chart that has such charts as dependencies.
 func (r *Reader) Read(rel deployment.Release) {
 	if rel.Values == nil {
-		rel.Values = &source.Tree{Kind: source.Mapping, At: rel.At}
+		rel.Values = source.Object(rel.At)
 	}
 	if r.Found != nil {
 		*r.Found = append(*r.Found, rel)

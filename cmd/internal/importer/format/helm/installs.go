@@ -42,7 +42,7 @@ func (r *Reader) ReadScript(f source.File) {
 	if !manifest.DeployCommand.MatchString(f.Text) {
 		return
 	}
-	s := &installScript{r: r, File: f, shell: &deployment.Container{At: f.At, Command: image.InShell(&source.Tree{Text: f.Text, At: f.At, From: f.At})}}
+	s := &installScript{r: r, File: f, shell: &deployment.Container{At: f.At, Command: image.InShell(f.Scalar())}}
 	s.read(r.images.TraceOf(s.shell).Calls)
 }
 
@@ -164,7 +164,7 @@ func (s *installScript) helmCommand(c *shell.Call, repositories map[string]strin
 	for _, option := range c.Options("--set-file") {
 		name, file, _ := strings.Cut(option.Text, "=")
 		if f := s.file(c, file); !f.At.IsZero() {
-			rel.Set(name, &source.Tree{Text: f.Text, At: f.At, From: f.At})
+			rel.Set(name, f.Scalar())
 		} else if !source.CommonKeys.MatchString(name) {
 			s.r.lacks(rel, c.At, "--set-file", file)
 		}

@@ -109,7 +109,7 @@ func (r *Reader) inParent(rel deployment.Release) deployment.Release {
 func (r *Reader) load(c *localChart, depth int) {
 	c.metadata = r.Files.YamlAt(c.Folder, "Chart.yaml")
 	c.name = cmp.Or(c.name, c.metadata.Str("name"), "chart")
-	c.Values = cmp.Or(r.Files.YamlAt(c.Folder, "values.yaml").Overlay(c.Values), &source.Tree{Kind: source.Mapping, At: c.Folder})
+	c.Values = cmp.Or(r.Files.YamlAt(c.Folder, "values.yaml").Overlay(c.Values), source.Object(c.Folder))
 	if known := r.bitnamiCopy(c.Folder); known != "" {
 		c.Chart, c.Version, c.Copied = known, c.metadata.Str("version"), true
 		return
@@ -124,7 +124,7 @@ func (r *Reader) load(c *localChart, depth int) {
 			name += "/" + cmp.Or(r.Files.Entries(c.Folder, "charts/"+name)...)
 			if r.nearby.ChartIn(c.Folder, "charts/"+name).IsZero() &&
 				product.BrokerWord.MatchString(name) {
-				r.Log.Unread("", source.Place{File: source.Resolve(c.Folder, "charts/"+name), Line: 1, Col: 1}, "", "the archive could not be unpacked")
+				r.Log.Unread("", source.StartOf(source.Resolve(c.Folder, "charts/"+name)), "", "the archive could not be unpacked")
 			}
 		}
 		if at := r.nearby.ChartIn(c.Folder, "charts/"+name); !at.IsZero() {
@@ -161,9 +161,9 @@ func (r *Reader) dependency(parent *localChart, d *source.Tree, folders []source
 	c := &localChart{name: cmp.Or(d.Str("alias"), d.Str("name"))}
 	c.Chart, c.Version, c.Hint = d.Str("repository")+"/"+d.Str("name"), d.Str("version"), c.name
 	c.At, c.Name, c.Namespace = cmp.Or(parent.Values.PlaceOf(c.name), d.At), parent.Name, parent.Namespace
-	c.Values = cmp.Or(parent.Values.Get(c.name), &source.Tree{Kind: source.Mapping, At: c.At})
+	c.Values = cmp.Or(parent.Values.Get(c.name), source.Object(c.At))
 	if c.Values.Kind != source.Mapping {
-		c.Values = &source.Tree{Kind: source.Mapping, At: c.At}
+		c.Values = source.Object(c.At)
 	}
 	c.Values = c.Values.Overlay(source.Nested([]string{"global"}, parent.Values.Get("global")))
 	for _, lock := range []string{"Chart.lock", "requirements.lock"} {
@@ -235,7 +235,7 @@ func (c *localChart) isZooKeeper() bool {
 func (r *Reader) readLocal(rel *deployment.Release) bool {
 	root, warnings := &localChart{Release: *rel}, len(r.Log.Warnings)
 	r.load(root, 0)
-	rel.Values, r.Files.Used[source.Place{File: source.Resolve(rel.Folder, "values.yaml"), Line: 1, Col: 1}] = root.Values, true
+	rel.Values, r.Files.Used[source.StartOf(source.Resolve(rel.Folder, "values.yaml"))] = root.Values, true
 	if root.isZooKeeper() {
 		rel.Chart = root.Chart
 		return false
@@ -334,7 +334,7 @@ var releaseKind = lazyregexp.New(` HelmRelease$|^argoproj\.io Application$`)
 
 // RenderFolder returns the resources of the chart in a folder, with its own values.
 func (r *Reader) RenderFolder(folder string) []*source.Tree {
-	chart := &localChart{Release: deployment.Release{Folder: source.Place{File: filepath.Join(folder, "Chart.yaml"), Line: 1, Col: 1}}}
+	chart := &localChart{Release: deployment.Release{Folder: source.StartOf(filepath.Join(folder, "Chart.yaml"))}}
 	r.load(chart, 0)
 	resources, _ := r.render(chart)
 	return resources

@@ -84,7 +84,7 @@ func (m *Module) cloudContainer(b *hclsyntax.Block) {
 	}
 	var namespace *source.Tree // the containers of one resource share localhost
 	for _, c := range containers {
-		env, volumes := &source.Tree{Kind: source.Mapping, At: c.At}, &source.Tree{Kind: source.List, At: c.At}
+		env, volumes := source.Object(c.At), &source.Tree{Kind: source.List, At: c.At}
 		for _, k := range c.Pairs("environmentVariables") {
 			env.Set(k)
 		}

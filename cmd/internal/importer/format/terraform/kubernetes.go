@@ -108,7 +108,7 @@ func (m *Module) kubernetesResource(b *hclsyntax.Block) {
 
 // manifest turns the blocks of a typed resource into the keys of a manifest.
 func (m *Module) manifest(body *hclsyntax.Body) *source.Tree {
-	out := &source.Tree{Kind: source.Mapping, At: placeOfRange(body.SrcRange)}
+	out := source.Object(placeOfRange(body.SrcRange))
 	for _, name := range source.SortedKeys(body.Attributes) {
 		a := body.Attributes[name]
 		value := m.text(a.Expr, placeOfRange(a.NameRange))

@@ -148,7 +148,7 @@ func (r *Reader) loadModule(at source.Place, given []source.File) *Module {
 func (m *Module) localSource(b *hclsyntax.Block) (at source.Place, ok bool) {
 	if a := b.Body.Attributes["source"]; b.Type == "module" && a != nil {
 		if sourceName := treeOf(m.value(a.Expr), source.Place{}).Str(); strings.HasPrefix(sourceName, ".") {
-			return source.Place{File: source.Resolve(m.at, sourceName+"/main.tf"), Line: 1, Col: 1}, true
+			return source.StartOf(source.Resolve(m.at, sourceName+"/main.tf")), true
 		}
 	}
 	return source.Place{}, false
@@ -191,7 +191,7 @@ func (m *Module) inputs(depth int) {
 	}
 	var first *hclsyntax.Block
 	for _, folder := range folders {
-		at := source.Place{File: source.Resolve(m.at, folder+"/main.tf"), Line: 1, Col: 1}
+		at := source.StartOf(source.Resolve(m.at, folder+"/main.tf"))
 		if !slices.ContainsFunc(m.r.Files.List(at, "."), func(name string) bool {
 			return filepath.Ext(name) == ".tf" && strings.Contains(m.r.Files.FromDisk(source.Resolve(at, name)).Text, "module ")
 		}) {
@@ -348,7 +348,7 @@ var mskSource = lazyregexp.New(`msk(-(apache-)?kafka)?(-cluster)?(\.git|/aws$|/a
 func (m *Module) enclosingModule(call *hclsyntax.Block) (at source.Place, ok bool) {
 	defer m.r.Files.Searching()()
 	for _, up := range []string{"..", "../.."} {
-		at = source.Place{File: source.Resolve(m.at, up+"/main.tf"), Line: 1, Col: 1}
+		at = source.StartOf(source.Resolve(m.at, up+"/main.tf"))
 		if strings.Contains(m.r.Files.FromDisk(at.File).Text, `"aws_msk_cluster"`) {
 			m.r.Log.Assume("kafka", placeOfRange(call.TypeRange), "source", "the module is assumed to be the one in %s", at.File)
 			return at, true
@@ -452,7 +452,7 @@ func (r *Reader) FilledIn(text string, at source.Place) string {
 		return text
 	}
 	for up := range 3 {
-		m := r.loadModule(source.Place{File: source.Resolve(at, strings.Repeat("../", up)+"main.tf"), Line: 1, Col: 1}, nil)
+		m := r.loadModule(source.StartOf(source.Resolve(at, strings.Repeat("../", up)+"main.tf")), nil)
 		m.depth = source.MaxDepth // the outputs of other modules are not needed
 		m.evaluate()
 		for _, b := range m.blocks {

@@ -486,14 +486,14 @@ func (m *Module) local(reference hcl.Traversal) *hclsyntax.Attribute {
 // template returns the text of a file; with arguments, that which templatefile makes of it.
 func (m *Module) template(f source.File, arguments []hclsyntax.Expression) *source.Tree {
 	if len(arguments) == 0 {
-		return &source.Tree{Text: f.Text, At: f.At, From: f.At}
+		return f.Scalar()
 	}
 	return m.filled(f, m.value(arguments[0]))
 }
 
 // filled returns what templatefile makes of a file.
 func (m *Module) filled(f source.File, variables cty.Value) *source.Tree {
-	out := &source.Tree{Text: f.Text, At: f.At, From: f.At}
+	out := f.Scalar()
 	if m.nested >= source.MaxDepth || !source.Code.Allows(f.Text) || tooDeep(f.Text, hclsyntax.LexTemplate) {
 		return out
 	}

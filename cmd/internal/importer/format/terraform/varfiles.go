@@ -36,7 +36,7 @@ func (m *Module) loadExample() {
 	names := m.r.Files.List(m.at, ".")
 	if i := slices.IndexFunc(names, ExampleVariables.MatchString); i >= 0 {
 		example := m.readVariables(names[i])
-		m.examples, m.exampleAt = example.values, source.Place{File: source.Resolve(m.at, names[i]), Line: 1, Col: 1}
+		m.examples, m.exampleAt = example.values, source.StartOf(source.Resolve(m.at, names[i]))
 	}
 }
 
