@@ -76,14 +76,7 @@ func (s *Spec) AimsAtClients() bool {
 	return !s.Selector.Empty() && !slices.ContainsFunc(s.Selector.Terms, mayBeServer)
 }
 
-func listed(list []string, name string) bool {
-	for _, s := range list {
-		if s == name {
-			return true
-		}
-	}
-	return len(list) == 0
-}
+func listed(list []string, name string) bool { return len(list) == 0 || slices.Contains(list, name) }
 
 // When starts an entry at an event instead of a time.
 type When struct {

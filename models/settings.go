@@ -1,6 +1,7 @@
 package models
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -233,10 +234,7 @@ func CompareVersions(a, b string) int {
 		x, a = versionHead(a)
 		y, b = versionHead(b)
 		if x != y {
-			if x < y {
-				return -1
-			}
-			return 1
+			return cmp.Compare(x, y)
 		}
 	}
 	return 0

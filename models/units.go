@@ -26,14 +26,7 @@ func ParseMilli(text string) (int64, bool) {
 	return n, true
 }
 
-func digits(s string) bool {
-	for _, r := range s {
-		if r < '0' || r > '9' {
-			return false
-		}
-	}
-	return true
-}
+func digits(s string) bool { return strings.Trim(s, "0123456789") == "" }
 
 var spanUnits = []struct {
 	suffix string

@@ -40,12 +40,7 @@ func sections(f *result.File) []*section {
 	for _, s := range out {
 		slices.Sort(s.seeds)
 		for _, y := range s.systems {
-			slices.SortStableFunc(y.runs, func(a, b *result.Result) int {
-				if a.Seed < b.Seed {
-					return -1
-				}
-				return int(min(a.Seed-b.Seed, 1))
-			})
+			slices.SortStableFunc(y.runs, func(a, b *result.Result) int { return cmp.Compare(a.Seed, b.Seed) })
 			y.everySeed = y.valid()
 			if len(y.runs) == 1 && len(y.everySeed) == 1 {
 				y.everySeed = y.runs[0].WithOtherSeeds()

@@ -10,6 +10,7 @@ import (
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -123,13 +124,8 @@ func (d Drawing) version() (version string) {
 
 func quote(s string) string { return `"` + s + `"` }
 
-// atLeast compares versions by their first two numbers.
-func atLeast(version string, major, minor int) bool {
-	parts := strings.Split(version+".0", ".")
-	a, _ := strconv.Atoi(parts[0])
-	b, _ := strconv.Atoi(parts[1])
-	return a > major || a == major && b >= minor
-}
+// atLeast reports whether a version is not older than another.
+func atLeast(version, other string) bool { return models.CompareVersions(version, other) >= 0 }
 
 func (a *generator) kafka(version string) {
 	p := a.p
@@ -140,8 +136,8 @@ func (a *generator) kafka(version string) {
 	p.put("", "brokers", a.pick("3", "3", "4", "5"))
 	kraft := a.chance(1, 2)
 	switch {
-	case atLeast(version, 4, 0):
-	case atLeast(version, 3, 3) && kraft:
+	case atLeast(version, "4.0"):
+	case atLeast(version, "3.3") && kraft:
 		p.put("", "coordination", "kraft")
 	default:
 		p.put("", "coordination", "zookeeper")
@@ -157,7 +153,7 @@ func (a *generator) kafka(version string) {
 		p.put("consumer", "auto.offset.reset", "earliest")
 	}
 	if a.chance(1, 3) {
-		if atLeast(version, 2, 1) {
+		if atLeast(version, "2.1") {
 			p.put("producer", "delivery.timeout.ms", "15000")
 		}
 		p.put("producer", "request.timeout.ms", "5000")
@@ -184,7 +180,7 @@ func (a *generator) rabbitmq(version string) {
 	p.put("", "version", quote(version))
 	p.put("", "nodes", a.pick("3", "3", "5"))
 	p.put("queue", "durable", "true")
-	if atLeast(version, 4, 0) { // without mirrors
+	if atLeast(version, "4.0") { // without mirrors
 		if a.chance(7, 8) {
 			p.put("queue", "x-queue-type", a.pick("quorum", "quorum", "quorum", "stream"))
 			p.put("consumer", "prefetch", "100") // streams refuse consumers without it
@@ -197,11 +193,11 @@ func (a *generator) rabbitmq(version string) {
 			p.put("policy", "ha-mode", "all")
 		}
 		p.put("policy", "ha-sync-mode", a.pick("automatic", "automatic", "manual"))
-		if atLeast(version, 3, 7) && a.chance(1, 3) {
+		if atLeast(version, "3.7") && a.chance(1, 3) {
 			p.put("policy", "ha-promote-on-failure", "when-synced")
 		}
 	}
-	if !atLeast(version, 4, 3) {
+	if !atLeast(version, "4.3") {
 		p.put("broker", "cluster_partition_handling", a.pick("ignore", "pause_minority", "pause_minority", "autoheal"))
 	}
 	if a.chance(1, 3) {

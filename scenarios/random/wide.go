@@ -112,7 +112,7 @@ func (w *wide) kafkaCluster() {
 	p := w.p
 	brokers := []int{1, 2, 3, 3, 3, 3, 4, 5}[w.Below(8)]
 	p.put("", "brokers", strconv.Itoa(brokers))
-	if atLeast(w.version, 4, 0) || (atLeast(w.version, 3, 3) && w.chance(2, 3)) {
+	if atLeast(w.version, "4.0") || (atLeast(w.version, "3.3") && w.chance(2, 3)) {
 		p.put("", "coordination", "kraft")
 		p.put("", "controllers", w.pick("1", "3", "3", "combined"))
 	} else {
@@ -137,10 +137,10 @@ func (w *wide) kafkaCluster() {
 
 func (w *wide) rocketmqCluster() {
 	p, modes := w.p, []string{"classic", "classic", "classic"}
-	if atLeast(w.version, 4, 5) {
+	if atLeast(w.version, "4.5") {
 		modes = append(modes, "dledger")
 	}
-	if atLeast(w.version, 5, 0) {
+	if atLeast(w.version, "5.0") {
 		modes = append(modes, "controller", "controller", "acting-master")
 	}
 	mode := w.pick(modes...)
@@ -168,13 +168,13 @@ func (w *wide) rocketmqCluster() {
 func (w *wide) rabbitmqCluster() {
 	p, kinds := w.p, []string{"classic"}
 	p.put("", "nodes", w.pick("1", "2", "3", "3", "3", "3", "5"))
-	if !atLeast(w.version, 4, 0) {
+	if !atLeast(w.version, "4.0") {
 		kinds = append(kinds, "mirrored", "mirrored")
 	}
-	if atLeast(w.version, 3, 8) {
+	if atLeast(w.version, "3.8") {
 		kinds = append(kinds, "quorum", "quorum")
 	}
-	if atLeast(w.version, 3, 9) {
+	if atLeast(w.version, "3.9") {
 		kinds = append(kinds, "stream")
 	}
 	switch kind := w.pick(kinds...); kind {

@@ -193,7 +193,7 @@ func (w *wide) reconcile() {
 			s.Settings = slices.DeleteFunc(s.Settings, func(o Setting) bool { return o.Name == "backlog" })
 		}
 	}
-	if w.p.Model == "kafka" && !atLeast(w.version, 2, 2) {
+	if w.p.Model == "kafka" && !atLeast(w.version, "2.2") {
 		w.outlastRebalance()
 	}
 }

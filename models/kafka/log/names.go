@@ -39,13 +39,8 @@ func offsetOf(name, suffix string) (int64, bool) {
 	if !ok || len(digits) != 20 {
 		return 0, false
 	}
-	for _, c := range []byte(digits) {
-		if c < '0' || c > '9' {
-			return 0, false
-		}
-	}
-	v, err := strconv.ParseInt(digits, 10, 64)
-	return v, err == nil
+	v, err := strconv.ParseUint(digits, 10, 63)
+	return int64(v), err == nil
 }
 
 // PartitionDir is the name of a partition's directory: topic-partition.

@@ -1,7 +1,8 @@
 package zk
 
 import (
-	"sort"
+	"maps"
+	"slices"
 
 	"github.com/mqsim/mqsim/sim"
 )
@@ -337,11 +338,4 @@ func (t *watchTable) sets(zxid int64) *watchSets {
 	return &watchSets{zxid: zxid, data: sortedNames(t.data), exist: sortedNames(t.exist), child: sortedNames(t.child)}
 }
 
-func sortedNames(set map[string]struct{}) []string {
-	names := make([]string, 0, len(set))
-	for name := range set { //mqsim:unordered sorted below
-		names = append(names, name)
-	}
-	sort.Strings(names)
-	return names
-}
+func sortedNames(set map[string]struct{}) []string { return slices.Sorted(maps.Keys(set)) }

@@ -3,6 +3,7 @@ package zk
 import (
 	"encoding/binary"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -80,13 +81,9 @@ func logZxids(names []string) []int64 {
 		if !strings.HasPrefix(name, logPrefix) || err != nil {
 			continue
 		}
-		i := len(zxids)
 		zxids = append(zxids, z)
-		for ; i > 0 && zxids[i-1] > z; i-- {
-			zxids[i] = zxids[i-1]
-		}
-		zxids[i] = z
 	}
+	slices.Sort(zxids)
 	return zxids
 }
 

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/mqsim/mqsim/models/rabbitmq/tables"
@@ -19,15 +20,6 @@ const (
 // manyQueues is the number of queues from which on balanced picks at random (queue_count_start_random_selection).
 const manyQueues = 1000
 
-func firstOf(words ...string) string {
-	for _, w := range words {
-		if w != "" {
-			return w
-		}
-	}
-	return ""
-}
-
 // locator says how the home of a new queue is chosen. Up to 3.13 classic queues follow queue-master-locator
 // (rabbit_queue_master_location_misc: argument, policy, setting), quorum queues and streams queue-leader-locator; from 4.0 on
 // all do. Every word but client-local means balanced there (rabbit_queue_location:leader_locator). 3.9 has the locator for
@@ -35,10 +27,10 @@ func firstOf(words ...string) string {
 func (n *Node) locator(d *Declaration) string {
 	p, k := n.meta.PolicyFor(d.Name, tables.Kind(&d.Args)), &n.k.Rules
 	if !d.Args.Replicated() && !k.OneLocator {
-		return firstOf(d.Args.MasterLocator, p.MasterLocator, k.MasterLocator)
+		return cmp.Or(d.Args.MasterLocator, p.MasterLocator, k.MasterLocator)
 	}
 	if k.StreamLocator {
-		switch word := firstOf(p.LeaderLocator, d.Args.LeaderLocator); {
+		switch word := cmp.Or(p.LeaderLocator, d.Args.LeaderLocator); {
 		case !d.Args.IsStream():
 			return ClientLocal
 		case word == LeastLeaders:
@@ -47,11 +39,11 @@ func (n *Node) locator(d *Declaration) string {
 			return word
 		}
 	}
-	word := firstOf(p.LeaderLocator, d.Args.LeaderLocator)
+	word := cmp.Or(p.LeaderLocator, d.Args.LeaderLocator)
 	if word == "" && k.OneLocator {
-		word = firstOf(p.MasterLocator, d.Args.MasterLocator)
+		word = cmp.Or(p.MasterLocator, d.Args.MasterLocator)
 	}
-	if word = firstOf(word, k.LeaderLocator); word != "" && word != ClientLocal {
+	if word = cmp.Or(word, k.LeaderLocator); word != "" && word != ClientLocal {
 		return Balanced
 	}
 	return word

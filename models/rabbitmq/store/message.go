@@ -1,7 +1,6 @@
 package store
 
 import (
-	"bytes"
 	"encoding/binary"
 
 	"github.com/mqsim/mqsim/sim"
@@ -32,10 +31,10 @@ type Route struct {
 // {basic_message, {resource, <<"/">>, exchange, Exch}, [Key], {content, 60, none, Props,
 // rabbit_framing_amqp_0_9_1, [Body]}, Id, true | false}.
 var (
-	termHead   = term("\x83h\x06", atom("basic_message"), "h\x04", atom("resource"), "m\x00\x00\x00\x01/", atom("exchange"))
+	termHead   = "\x83h\x06" + atom("basic_message") + "h\x04" + atom("resource") + "m\x00\x00\x00\x01/" + atom("exchange")
 	termKeys   = "l\x00\x00\x00\x01"
-	termBody   = term("jh\x06", atom("content"), "a\x3c", atom("none"))
-	termFrames = term(atom("rabbit_framing_amqp_0_9_1"), "l\x00\x00\x00\x01")
+	termBody   = "jh\x06" + atom("content") + "a\x3c" + atom("none")
+	termFrames = atom("rabbit_framing_amqp_0_9_1") + "l\x00\x00\x00\x01"
 )
 
 // The end of it: lengths are known to the compiler.
@@ -47,14 +46,6 @@ const (
 )
 
 func atom(s string) string { return string([]byte{'d', 0, byte(len(s))}) + s }
-
-func term(parts ...string) string {
-	var b bytes.Buffer
-	for _, p := range parts {
-		b.WriteString(p)
-	}
-	return b.String()
-}
 
 const idSize = 16
 

@@ -1,6 +1,7 @@
 package client
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/mqsim/mqsim/sim"
@@ -117,10 +118,7 @@ func (t *faultTable) pick(now sim.Time) string {
 			}
 			return 1
 		}
-		if a.latency != b.latency {
-			return sign(a.latency - b.latency)
-		}
-		return sign(a.until - b.until)
+		return cmp.Or(cmp.Compare(a.latency, b.latency), cmp.Compare(a.until, b.until))
 	})
 	half := len(list) / 2
 	if half == 0 {
@@ -132,14 +130,4 @@ func (t *faultTable) pick(now sim.Time) string {
 
 func (t *faultTable) remove(group string) {
 	t.items = slices.DeleteFunc(t.items, func(x faultItem) bool { return x.group == group })
-}
-
-func sign(d sim.Time) int {
-	switch {
-	case d < 0:
-		return -1
-	case d > 0:
-		return 1
-	}
-	return 0
 }

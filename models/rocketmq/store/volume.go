@@ -101,11 +101,6 @@ func offsetOf(name string) (int64, bool) {
 	if len(name) != 20 {
 		return 0, false
 	}
-	for _, c := range []byte(name) {
-		if c < '0' || c > '9' {
-			return 0, false
-		}
-	}
-	v, err := strconv.ParseInt(name, 10, 64)
-	return v, err == nil
+	v, err := strconv.ParseUint(name, 10, 63)
+	return int64(v), err == nil
 }

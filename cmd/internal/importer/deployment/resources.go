@@ -1,6 +1,7 @@
 package deployment
 
 import (
+	"cmp"
 	"math"
 	"strconv"
 	"strings"
@@ -27,15 +28,9 @@ func LimitsOf(resources *source.Tree) Resources {
 
 // Or fills what is not known from other resources.
 func (r Resources) Or(other Resources) Resources {
-	if r.Memory == 0 {
-		r.Memory = other.Memory
-	}
-	if r.MilliCPU == 0 {
-		r.MilliCPU = other.MilliCPU
-	}
-	if r.Requests == "" {
-		r.Requests = other.Requests
-	}
+	r.Memory = cmp.Or(r.Memory, other.Memory)
+	r.MilliCPU = cmp.Or(r.MilliCPU, other.MilliCPU)
+	r.Requests = cmp.Or(r.Requests, other.Requests)
 	return r
 }
 
