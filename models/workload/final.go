@@ -44,6 +44,8 @@ type FinalSends struct {
 	open    int // begun, and without a response
 	unseen  int // reported as sent without an acknowledgement, and not yet read
 	pushing bool
+	// someBuffer says that the library of some sender has a buffer, so that it takes messages beyond finalWindow.
+	someBuffer bool
 
 	started, heard sim.Time // on the world's clock: the first attempt and the last response
 	repeated       bool
@@ -84,6 +86,7 @@ func (d *Driver) StartFinalSends() *FinalSends {
 		})
 		planned += len(q.messages)
 		f.senders = append(f.senders, q)
+		f.someBuffer = f.someBuffer || q.buffers()
 	}
 
 	f.queues = slices.Clone(f.senders)
@@ -155,20 +158,23 @@ func (q *finalQueue) plan(wants func(part uint32) bool) {
 	}
 }
 
-// push hands the libraries as many messages as they take.
+// push hands the libraries as many messages as they take. It runs after each response, so it leaves alone the queues that wait for the window.
 func (f *FinalSends) push() {
 	if f == nil || f.pushing { // a library can respond before Send returns
 		return
 	}
 
 	f.pushing = true
-	for _, q := range f.queues {
-		_, buffers := q.client.(models.BufferingProducer)
-		for len(q.messages) > 0 && (buffers || f.open < finalWindow) && f.offer(q.producer, q.messages[0]) {
+	visited := 0
+	for ; visited < len(f.queues) && (f.someBuffer || f.open < finalWindow); visited++ {
+		q := f.queues[visited]
+		for len(q.messages) > 0 && (q.buffers() || f.open < finalWindow) && f.offer(q.producer, q.messages[0]) {
 			q.messages = q.messages[1:]
 		}
 	}
-	f.queues = slices.DeleteFunc(f.queues, func(q *finalQueue) bool { return len(q.messages) == 0 })
+	unfinished := slices.DeleteFunc(f.queues[:visited], func(q *finalQueue) bool { return len(q.messages) == 0 })
+	f.queues = f.queues[visited-len(unfinished):]
+	copy(f.queues, unfinished)
 	f.pushing = false
 }
 

@@ -106,10 +106,15 @@ func (p *producer) install() {
 	p.most, p.partitions = open(p.group), int32(p.d.c.Partitions(p.spec.Stream))
 	p.svc = p.d.install(p.spec.Name, p.group.Zone, p.group.IdleTimeout, func() sim.Program {
 		p.client = p.d.c.NewProducer(p.spec, p)
-		_, buffers := p.client.(models.BufferingProducer)
-		p.buffered = buffers && p.group.MaxInFlight == 0 && p.group.Send != models.Sync
+		p.buffered = p.buffers() && p.group.MaxInFlight == 0 && p.group.Send != models.Sync
 		return p.client
 	}, p.booted)
+}
+
+// buffers reports whether the producer's library collects messages in a buffer.
+func (p *producer) buffers() bool {
+	_, ok := p.client.(models.BufferingProducer)
+	return ok
 }
 
 // open is how many sends of a producer may wait for their answers. Each of a synchronous application has a thread of its own.

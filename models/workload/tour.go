@@ -1,16 +1,9 @@
 package workload
 
-import (
-	"slices"
-
-	"github.com/mqsim/mqsim/models"
-)
+import "slices"
 
 // scatters reports whether the producer's library draws a random partition for each batch.
-func (p *producer) scatters() bool {
-	_, batches := p.client.(models.BufferingProducer)
-	return batches && !p.apart
-}
+func (p *producer) scatters() bool { return p.buffers() && !p.apart }
 
 // Scatters reports whether all producers of a stream draw its partitions at random. Over a long time, those that have a
 // leader then get equal shares.
