@@ -70,8 +70,9 @@ var dimensions = map[string]func(scale int) string{
 		return text
 	},
 	"faults": func(scale int) string {
+		// Each finding costs reruns, so both runs need the same findings. RocketMQ's consumer first stays with a slave after the fifth kill.
 		return fmt.Sprintf("duration: %ds\nworkload: {messageSize: 100B, producerRate: 5}\n"+
-			"faults: [{at: 3s, every: 40s, duration: 4s, action: kill, selector: primary}]\n", 120*scale)
+			"faults: [{at: 3s, every: 40s, duration: 4s, action: kill, selector: primary}]\n", 240*scale)
 	},
 	"stalls": func(scale int) string { // too short for a failover, and so close that they are one incident with a reason for each
 		return fmt.Sprintf("duration: %ds\nstreams: [{messageSize: 100B, producers: [{rate: 10, send: sync}], consumers: [{}]}]\n"+
