@@ -18,8 +18,9 @@ import (
 // cause is one reason for a figure of the report.
 type cause struct {
 	figure impact.Figure
-	run    *result.Result
 	size   result.Number // messages or seconds
+	// candidates are the mitigations whose needs the run with that figure meets. All causes of the figure share the list.
+	candidates []models.Cure
 	// setting is the one that the reason names, and quirk its known defect.
 	setting, quirk string
 	// allowedBy has the names, without a section, of the settings that allow the harm.
@@ -31,17 +32,18 @@ type cause struct {
 }
 
 // listCauses returns the causes of a run's notable figures on all its seeds: those of the worst figure first, and then by size.
-func listCauses(runs []*result.Result) (list []cause) {
+func listCauses(runs []*result.Result, candidates []models.Cure) (list []cause) {
 	for _, f := range summary.ListFindings(runs[0], runs) {
 		isBrief := f.Harm == "" && f.Measure(f.FindWorst(runs)) < impact.BriefStop
 		if isBrief && impact.FindOpen(f.Run, f.Side) == nil {
 			continue
 		}
 
+		possible := sliceutil.Filter(candidates, func(m models.Cure) bool { return ShowsCause(f.Run, m) })
 		own := slices.Concat(listCausesOfWaits(f.Run, f.Figure), listCausesOfHarms(f.Run, f.Figure))
 		slices.SortStableFunc(own, func(a, b cause) int { return b.size.Cmp(a.size) })
 		for _, c := range append(own, cause{words: []string{f.Key()}, isGeneral: true}) {
-			c.figure, c.run = f.Figure, f.Run
+			c.figure, c.candidates = f.Figure, possible
 			list = append(list, c)
 		}
 	}
@@ -102,8 +104,8 @@ func wordsOfHarm(h *result.Harm) []string {
 }
 
 // selectMitigations returns the candidates that address a cause.
-func (c cause) selectMitigations(candidates []models.Cure) []models.Cure {
-	list := sliceutil.Filter(candidates, func(m models.Cure) bool { return c.isAddressedBy(m) && ShowsCause(c.run, m) })
+func (c cause) selectMitigations() []models.Cure {
+	list := sliceutil.Filter(c.candidates, c.isAddressedBy)
 	slices.SortStableFunc(list, func(a, b models.Cure) int { return rank(a) - rank(b) })
 	return list
 }

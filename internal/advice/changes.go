@@ -34,7 +34,7 @@ func (t *table) addMitigations(setup models.Cure, rows []row, causes []cause) mo
 		if !c.figure.IsLoss() || c.isGeneral || isEnded || slices.ContainsFunc(list, c.isAddressedBy) {
 			continue
 		}
-		own := c.selectMitigations(t.Candidates)
+		own := c.selectMitigations()
 		if i := slices.IndexFunc(own, func(m models.Cure) bool { return len(t.reduce(m).Set) > 0 }); i >= 0 && rank(own[i]) == 0 && !migration.IsPlan(own[i]) {
 			list = append(list, t.reduce(own[i]))
 		}

@@ -68,7 +68,7 @@ type table struct {
 func Tabulate(subject Subject, full bool) (helpful, rejected []result.Advice) {
 	t := &table{Subject: subject}
 	t.unchanged = t.newRow(models.Cure{}, append([]*result.Result{t.Result}, t.Others...))
-	causes := listCauses(t.unchanged.runs)
+	causes := listCauses(t.unchanged.runs, t.Candidates)
 	for _, c := range causes {
 		if !slices.Contains(t.figures, c.figure) {
 			t.figures = append(t.figures, c.figure)
@@ -127,7 +127,7 @@ func (t *table) tryCauses(causes []cause, recommended models.Cure) {
 		if hasRow {
 			continue
 		}
-		for _, m := range c.selectMitigations(t.Candidates) {
+		for _, m := range c.selectMitigations() {
 			if len(t.helpful) == maxRows-1 || len(t.tried) == maxTries {
 				return
 			}
@@ -153,8 +153,8 @@ func (t *table) tryTogether(recommended models.Cure, causes []cause) {
 // tryAll adds a row for each candidate that helps.
 func (t *table) tryAll(causes []cause) {
 	for _, c := range causes {
-		for _, m := range t.Candidates {
-			if c.isGeneral && isAgainst(m, c.figure) && ShowsCause(c.run, m) {
+		for _, m := range c.candidates {
+			if c.isGeneral && isAgainst(m, c.figure) {
 				t.tryAgainst(m, c.figure)
 			}
 		}
