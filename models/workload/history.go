@@ -89,19 +89,23 @@ func NewHistory(streams []StreamInfo, producers []ProducerInfo, groups []GroupIn
 	for _, c := range consumers {
 		reads[c.Group] = append(reads[c.Group], c.Stream)
 	}
-	for g, info := range groups {
-		reach, read := make([]bool, len(producers)), make([]bool, len(streams))
-		for _, stream := range reads[g] {
-			read[stream] = true
+	writers := map[int][]int{} // the producers that reach each stream
+	for p, info := range producers {
+		if info.Reaches == nil {
+			writers[info.Stream] = append(writers[info.Stream], p)
 		}
-		for p := range producers {
-			if to := producers[p].Reaches; to != nil {
-				reach[p] = slices.ContainsFunc(to, func(stream int) bool { return read[stream] })
-			} else {
-				reach[p] = read[producers[p].Stream]
-			}
-			if reach[p] {
-				h.audience[p], h.got[p] = append(h.audience[p], g), append(h.got[p], nil)
+		for _, stream := range info.Reaches {
+			writers[stream] = append(writers[stream], p)
+		}
+	}
+	for g, info := range groups {
+		reach := make([]bool, len(producers))
+		slices.Sort(reads[g])
+		for _, stream := range slices.Compact(reads[g]) {
+			for _, p := range writers[stream] {
+				if !reach[p] {
+					reach[p], h.audience[p], h.got[p] = true, append(h.audience[p], g), append(h.got[p], nil)
+				}
 			}
 		}
 		h.reach, h.every = append(h.reach, reach), append(h.every, g)
