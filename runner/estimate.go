@@ -2,6 +2,7 @@ package runner
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
@@ -24,6 +25,8 @@ type Estimate struct {
 
 	rate float64 // the mean of the load, in messages per second
 	load Cost    // the part that is proportional to the rate
+	// isBound says that a producer sends as fast as it can. The figures are then upper bounds, and can be thirty times too high.
+	isBound bool
 }
 
 // RateWithin returns the highest mean rate, in messages per second and rounded down to two digits, at which a run would
@@ -112,6 +115,7 @@ func EstimateOf(sc *scenarios.Scenario, sys *scenarios.System) Estimate {
 		var sent int64
 		for _, g := range s.Producers {
 			sent += due(g.Rate, sc.Duration, min(most, producerCeiling(&g, s, hardware)))
+			e.isBound = e.isBound || slices.ContainsFunc(g.Rate, func(step models.RateStep) bool { return step.Max })
 		}
 		if i == 0 {
 			for _, o := range sc.OperationsOf(sys.Name) { // set-rate

@@ -14,6 +14,8 @@ type Meter struct {
 	running  map[*task]bool
 	finished float64       // work
 	took     time.Duration // by the finished tasks
+	tasks    int
+	hasBound bool // the work of some task is only an upper bound, so it cannot be weighed against the others
 }
 
 // task is one run. Work is counted in seconds of estimated CPU time, of which only the proportions matter.
@@ -34,19 +36,23 @@ func (m *Meter) stage() {
 		m.mu.Lock()
 		defer m.mu.Unlock()
 		m.waiting, m.running, m.finished, m.took = 0, map[*task]bool{}, 0, 0
+		m.tasks, m.hasBound = 0, false
 	}
 }
 
-// plan announces a run that takes some CPU time, for some passes through its load. A nil meter gives a nil task, which
+// plan announces a run with its estimate, for some passes through its load. A nil meter gives a nil task, which
 // measures nothing.
-func (m *Meter) plan(cpu time.Duration, passes float64) *task {
+func (m *Meter) plan(e Estimate, passes float64) *task {
 	if m == nil {
 		return nil
 	}
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	m.waiting += cpu.Seconds()
-	return &task{meter: m, pass: cpu.Seconds() / passes, planned: cpu.Seconds()}
+	work := e.Time.Seconds()
+	m.waiting += work
+	m.tasks++
+	m.hasBound = m.hasBound || e.isBound
+	return &task{meter: m, pass: work / passes, planned: work}
 }
 
 // change calls do under the lock of the meter, if there is one.
@@ -89,7 +95,7 @@ func (m *Meter) Checking() bool {
 }
 
 // Read returns the share of the stage's known work that is done, and the time that the rest takes at the speed so far.
-// ok is false while there is no speed to go by. The trials of fixes become known only one after the other.
+// ok is false while there is no speed to go by, and if the tasks cannot be weighed. The trials of fixes become known only one after the other.
 func (m *Meter) Read() (share float64, left time.Duration, ok bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
@@ -105,7 +111,8 @@ func (m *Meter) Read() (share float64, left time.Duration, ok bool) {
 		done, took, open = done+t.done, took+spent, open+rest
 		sum, longest = sum+rest*spent/t.done, max(longest, rest*spent/t.done)
 	}
-	if done == 0 || len(m.running) == 0 {
+	cannotWeigh := m.hasBound && m.tasks > 1
+	if done == 0 || len(m.running) == 0 || cannotWeigh {
 		return 0, 0, false
 	}
 	seconds := max(longest, (sum+unpaced*took/done)/float64(len(m.running))) // one run uses one core

@@ -6,6 +6,8 @@ import (
 	"time"
 
 	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/scenarios"
 )
 
 func TestMeterTellsTheTimeLeft(t *testing.T) {
@@ -19,7 +21,7 @@ func TestMeterTellsTheTimeLeft(t *testing.T) {
 			require.InDelta(t, seconds, left.Seconds(), 0.001)
 		}
 		m.stage()
-		short, long := m.plan(time.Second, 1), m.plan(3*time.Second, 1)
+		short, long := m.plan(Estimate{Time: time.Second}, 1), m.plan(Estimate{Time: 3 * time.Second}, 1)
 		short.begin()
 		_, _, ok := m.Read()
 		require.False(t, ok)
@@ -43,7 +45,7 @@ func TestMeterTellsTheTimeLeft(t *testing.T) {
 		require.True(t, m.Checking())
 		requireReading(1, 0)
 
-		next := m.plan(time.Second, 1)
+		next := m.plan(Estimate{Time: time.Second}, 1)
 		next.begin()
 		require.False(t, m.Checking())
 		time.Sleep(time.Second)
@@ -62,4 +64,23 @@ func TestMeterFollowsRuns(t *testing.T) {
 	run(t, opt)
 	require.InEpsilon(t, opt.Estimates()[0].Time.Seconds(), opt.Meter.finished, 0.001)
 	require.Empty(t, opt.Meter.running)
+}
+
+// The estimate of a run at full load is an upper bound. Weighed by it, the comparison's last minute was "41 minutes".
+func TestMeterWeighsNoRunAtFullLoadAgainstOthers(t *testing.T) {
+	sc, problems := scenarios.Load("x.yaml", []byte(`{name: x, duration: 2s, workload: {producerRate: max}, systems: {kafka: {}}}`))
+	require.Empty(t, problems)
+
+	var m Meter
+	m.stage()
+	full := m.plan(EstimateOf(sc, sc.System("kafka")), 1)
+	full.begin()
+	full.advance(0.5)
+	share, _, ok := m.Read()
+	require.True(t, ok, "alone, its weight does not matter")
+	require.InDelta(t, 0.5, share, 0.001)
+
+	m.plan(Estimate{Time: time.Second}, 1)
+	_, _, ok = m.Read()
+	require.False(t, ok)
 }

@@ -42,7 +42,7 @@ func (re *rerunner) run(ctx context.Context, j job) (*result.Result, error) {
 		return nil, nil
 	}
 	defer release()
-	task := re.opt.Meter.plan(estimate.Time, 1)
+	task := re.opt.Meter.plan(estimate, 1)
 	task.begin()
 	defer task.end()
 

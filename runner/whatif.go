@@ -38,10 +38,11 @@ func WhatIf(ctx context.Context, before, after *scenarios.Scenario, opt Options,
 		if changed == nil || after.Digest(sys.Name) == before.Digest(sys.Name) {
 			continue // the case no longer applies to this system, or the change does not concern it
 		}
-		cpu := EstimateOf(before, sys).Time + EstimateOf(after, changed).Time
+		both := EstimateOf(before, sys)
+		both.Time += EstimateOf(after, changed).Time
 		for _, seed := range seeds {
 			a, b := job{before, sys, seed, nil}, job{after, changed, seed, nil}
-			list = append(list, comparison{a, b, opt.Meter.plan(cpu, 2)})
+			list = append(list, comparison{a, b, opt.Meter.plan(both, 2)})
 		}
 	}
 	for _, c := range list {

@@ -97,16 +97,10 @@ func (p *progress) line() string {
 	switch share, left, ok := p.meter.Read(); {
 	case p.meter.Checking():
 		parts = append(parts, "("+i18n.Sprintf(p.lang, "the load has ended; analysing the run")+")")
-	case ok && time.Since(p.started) >= worthAnEstimate && p.agreesWithCount(share):
+	case ok && time.Since(p.started) >= worthAnEstimate:
 		parts = append(parts, "("+p.timeLeft(min(99, int(100*share)), limits.RoughTime(left)).In(p.lang)+")")
 	}
 	return strings.Join(parts, " ")
-}
-
-// agreesWithCount reports whether the meter's share of the work is at least half of the share of the runs that have ended.
-// The meter weighs a run at full load by an upper bound of its cost. While such runs wait, its time left can be thirty times too long.
-func (p *progress) agreesWithCount(share float64) bool {
-	return 2*share*float64(p.total) >= float64(p.done)
 }
 
 // restart clears the line, lets the caller write to the terminal, and begins a new count.
