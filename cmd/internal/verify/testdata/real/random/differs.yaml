@@ -141,3 +141,11 @@ seed-137:
     min: 0
     max: 2.2   # the real figure
     reason: The real consumers started late, and their cold JVMs took 2.2 s for the backlog. Simulated ones take about 1 s, and lag counts from 2 s.
+seed-138:
+  writes_stopped: &synchronised-first
+    min: 9.6    # the real figure
+    max: 11.1   # the fault, the slowest real boot, the synchronisation and a reconnection
+    reason: >-
+      Real writes resumed as soon as n1 had booted. The simulated queue is then blocked for another second, while it synchronises its mirrors.
+      When the real mirrors were synchronised was not traced.
+  write_downtime: *synchronised-first
