@@ -196,6 +196,16 @@ func crossScenarios(t *testing.T) {
 		requireVerdict(t, codeOK, run+" --other-seeds 9")
 	})
 
+	t.Run("no advice for a written check", func(t *testing.T) {
+		t.Chdir(t.TempDir())
+		files{"s.yaml": "{name: s, duration: 1s, workload: {producerRate: 5}, systems: {rabbitmq: {}}, expect: {all: [acked > 99]}}"}.Write(t, ".")
+		for lang, want := range map[string]string{"en": "seed 1: acked > 99", "zh": "种子 1：acked > 99"} {
+			out := requireExit(t, codeFail, "sweep s.yaml -q --seeds 1 --lang "+lang)
+			assert.Contains(t, out, want)
+			assert.NotContains(t, out, "expect: {", "the advice is for a run with a problem")
+		}
+	})
+
 	t.Run("checks of other systems, seeds and variants", func(t *testing.T) {
 		t.Chdir(t.TempDir())
 		const lossy = "name: lossy\nduration: 30s\nworkload: {producerRate: 5}\nsystems: {a: {model: kafka, version: '4.4', producer: {acks: 1}}, b: {like: a}}\n"

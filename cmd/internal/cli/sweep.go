@@ -17,6 +17,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/sweep"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/outfile"
+	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios/random"
@@ -312,6 +313,9 @@ func describeUnmet(s *sweep.Summary, lines []sweep.Line) error {
 		return nil
 	}
 	l := lines[i]
-	return i18n.Errorf("%s, %s, seed %d: %s\na check has to hold on every seed unless it names one, and a system without checks may have no problem; "+
-		"to allow problems, expect something else, such as %s", l.Scenario, l.System, l.Seed, l.Failed[0], "expect: {all: [acked > 0]}")
+	if !strings.HasPrefix(l.Failed[0], impact.Metric+" == 0") { // only that check is added to a system without expectations
+		return i18n.Errorf("%s, %s, seed %d: %s", l.Scenario, l.System, l.Seed, l.Failed[0])
+	}
+	return i18n.Errorf("%s, %s, seed %d: %s\nto allow problems, expect something else, such as %s",
+		l.Scenario, l.System, l.Seed, l.Failed[0], "expect: {all: [acked > 0]}")
 }
