@@ -36,6 +36,17 @@ func TestAssumptionsAreMarked(t *testing.T) {
 	}
 }
 
+func TestOnlyAMarkedRateHasALegend(t *testing.T) {
+	for lang, legend := range map[string]string{"en": "A rate marked *", "zh": "带 * 的速率"} {
+		notes := func(s State) string {
+			r := &Report{Systems: []System{{States: []State{{Rate: 100}, s}}}}
+			return strings.Join(r.view(lang).Notes, "\n")
+		}
+		assert.Contains(t, notes(State{Rate: 80, Basis: byCalculation}), legend)
+		assert.NotContains(t, notes(State{Rate: 80}), "*")
+	}
+}
+
 func TestTargetWithinRange(t *testing.T) {
 	states := []State{{Rate: 100, Range: []float64{40, 120}}, {Rate: 80, Range: []float64{30, 90}}}
 	for target, want := range map[float64]bool{30: false, 35: true, 80: true, 90: true, 100: false} {

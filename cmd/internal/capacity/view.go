@@ -17,7 +17,7 @@ type view struct {
 	Answer   *answer // nil without a target
 	Table    layout.Table
 	Sections []section
-	Notes    []string // the last one is the method
+	Notes    []string
 }
 
 // section explains the rows of a system.
@@ -50,9 +50,11 @@ func (r *Report) view(lang string) view {
 	v.Notes = append(v.Notes,
 		i18n.Sprintf(lang, "A range is %d to %d %% of a rate that CPU time limits, and %d to %d %% of one that waiting limits, as for four of five real "+
 			"rates. It is narrower if a link, a disk or the consumers' processing time is the limit.", cpuLow, cpuHigh, waitLow, waitHigh),
-		i18n.Sprintf(lang, "The p99 is a lower bound."),
-		// A file is recognised as a report by its last line, so this note must fit on one.
-		i18n.Sprintf(lang, "Method: each rate was run; * marks a limit derived from the disk's bandwidth."))
+		i18n.Sprintf(lang, "The p99 is a lower bound."))
+	isDerived := func(s State) bool { return s.Basis == byCalculation }
+	if slices.ContainsFunc(r.Systems, func(sys System) bool { return slices.ContainsFunc(sys.States, isDerived) }) {
+		v.Notes = append(v.Notes, i18n.Sprintf(lang, "A rate marked * is derived from the disk's bandwidth."))
+	}
 	return v
 }
 
