@@ -56,6 +56,9 @@ func (realEngine) Explain(word, lang string) (text, hint string, ok bool) {
 		text, ok = strings.TrimRight(rule.Explain(lang)+"\n\n"+text, "\n"), true
 	}
 	if printed, is := report.Explain(word, lang); is {
+		if word == "fault" { // as a keyword it is no key, but only a phase of `during`
+			text, printed = printed+"\n", text
+		}
 		text, ok = strings.TrimRight(text+"\n"+printed, "\n"), true
 	}
 	return strings.TrimLeft(text, "\n"), hint, ok

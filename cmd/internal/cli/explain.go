@@ -73,7 +73,7 @@ func (a *app) explain(word, chosen string) error {
 		return a.explainQuestion(word, chosen, hint, lang)
 	}
 	if c := study.AskedAs(word); c != nil && c.Covers(chosen) { // "rebalance" is both an operation and an interview subject
-		text = cardText(c, chosen, lang, nil, nil) + "\n\n" + text
+		text = strings.TrimRight(text, "\n") + "\n\n" + cardText(c, chosen, lang, nil, nil)
 	}
 	a.prose("", text)
 	return nil

@@ -29,3 +29,15 @@ func TestExplainDefinesTheConcepts(t *testing.T) {
 		}
 	}
 }
+
+func TestExplainBeginsWithWhatWasNamed(t *testing.T) {
+	for _, c := range []struct{ word, lang, want string }{
+		{"broker.session.timeout.ms", "en", `(?s)^broker.session.timeout.ms: kafka, broker.*\S\n\nK05: `},
+		{"broker.session.timeout.ms", "zh", `(?s)^broker.session.timeout.ms[:：].*\S\n\nK05: `},
+		{"fault", "en", `(?s)^fault: a term used in reports\n.*\S\n\nfault: scenario keyword\n`},
+		{"fault", "zh", `(?s)^fault[:：][^\n]*报告.*\S\n\nfault[:：]`},
+	} {
+		var command oneRun
+		require.Regexp(t, c.want, command.print(t, "explain", c.word, "--lang", c.lang))
+	}
+}
