@@ -23,7 +23,7 @@ type WhatIfPair struct {
 	// FirstEvent is where the runs part; absent if every event is equal.
 	FirstEvent *Parting `json:"first_event,omitempty"`
 	Changes    []Change `json:"changes"`
-	// DowntimeBefore and DowntimeAfter are the figures of a report's table.
+	// DowntimeBefore and DowntimeAfter are the total downtime, or the partial downtime where that is longer.
 	DowntimeBefore Downtime `json:"downtime_before,omitzero"`
 	DowntimeAfter  Downtime `json:"downtime_after,omitzero"`
 }

@@ -90,15 +90,7 @@ func (x *execution) events(r *result.Result) {
 			r.EventsOmitted++
 			continue
 		}
-		text := e.Message()
-		if e.Part != "" {
-			text = i18n.Textf("%s: %s", e.Part, text)
-		}
-		ev := result.Event{T: x.seconds(e.At), Kind: e.Kind}.WithText(text)
-		if e.Host != nil {
-			ev.Host = e.Host.Name
-		}
-		r.Events = append(r.Events, ev)
+		r.Events = append(r.Events, *eventOf(x, e))
 	}
 }
 

@@ -219,9 +219,9 @@ func firstAnswer(x, y *execution) *result.Parting {
 }
 
 func eventOf(x *execution, e sim.DomainEvent) *result.Event {
-	text := e.Text
+	text := e.Message()
 	if e.Part != "" {
-		text = e.Part + ": " + text
+		text = i18n.Textf("%s: %s", e.Part, text)
 	}
-	return &result.Event{T: x.seconds(e.At), Host: hostName(e.Host), Kind: e.Kind, Text: text}
+	return new(result.Event{T: x.seconds(e.At), Host: hostName(e.Host), Kind: e.Kind}.WithText(text))
 }
