@@ -32,6 +32,8 @@ func TestExplainDefinesTheConcepts(t *testing.T) {
 
 func TestExplainBeginsWithWhatWasNamed(t *testing.T) {
 	for _, c := range []struct{ word, lang, want string }{
+		{"kafka.version", "en", `^kafka versions\n`},
+		{"rabbitmq.version", "zh", `^rabbitmq.*版本\n`},
 		{"broker.session.timeout.ms", "en", `(?s)^broker.session.timeout.ms: kafka, broker.*\S\n\nK05: `},
 		{"broker.session.timeout.ms", "zh", `(?s)^broker.session.timeout.ms[:：].*\S\n\nK05: `},
 		{"fault", "en", `(?s)^fault: a term used in reports\n.*\S\n\nfault: scenario keyword\n`},

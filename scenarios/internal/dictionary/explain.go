@@ -63,13 +63,14 @@ func (l Language) Explain(word, lang string) []string {
 		}
 	}
 	for _, t := range l.Tables {
-		if word == "version" || word == "versions" {
+		name := strings.TrimPrefix(word, t.Model+".")
+		if name == "version" || name == "versions" {
 			add(explainVersions(t, lang))
 		}
 		if word == "quirks" {
 			add(explainQuirks(t, lang))
 		}
-		for _, s := range explainTable(t, strings.TrimPrefix(word, t.Model+"."), lang) {
+		for _, s := range explainTable(t, name, lang) {
 			add(s)
 		}
 	}
