@@ -177,7 +177,7 @@ func TestAnInterruptionKeepsFinishedComparisons(t *testing.T) {
 	r := replay(t, &recording{}, "", "")
 	require.Nil(t, r.interrupted(0))
 	r.Systems = append(r.Systems, &System{Name: "second", Verdict: Planned, Real: &realrun.Outcome{}})
-	require.Regexp(t, `(?s)the prediction agrees.*lost messages.*second .*INCONCLUSIVE\s+Reason: the command was interrupted`,
+	require.Regexp(t, `(?s)the prediction agrees.*lost messages.*second .*INCONCLUSIVE\s+Reason: the command was interrupted.*Method: one real run`,
 		string(render(t, r.interrupted(1), "table")))
 }
 

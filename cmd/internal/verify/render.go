@@ -54,9 +54,11 @@ func (r *Report) Write(w io.Writer, format string, look report.Options) error {
 			p.item("Not passed on, and without effect on the prediction: %s", i18n.Names(s.Withheld))
 		}
 	}
-	p.WriteString("\n")
-	p.line(0, i18n.T("Method: one real run on this machine's hardware. A figure agrees if it lies in the range of the seeds, "+
-		"widened by a quarter of their median, and by at least 1 s or 5 messages. Whether anything is lost must be as predicted."))
+	if r.Verdict() != Planned {
+		p.WriteString("\n")
+		p.line(0, i18n.T("Method: one real run on this machine's hardware. A figure agrees if it lies in the range of the seeds, "+
+			"widened by a quarter of their median, and by at least 1 s or 5 messages. Whether anything is lost must be as predicted."))
+	}
 	_, err := io.WriteString(w, p.String())
 	return err
 }
