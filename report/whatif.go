@@ -102,8 +102,8 @@ func changes(p page, st style, pair result.WhatIfPair, o Options) {
 			addRow(aspects[0].title, unbroken(name), c)
 		}
 	}
-	addDowntime(l.say("write downtime"), pair.DowntimeBefore.Writes, pair.DowntimeAfter.Writes)
-	addDowntime(l.say("read downtime"), pair.DowntimeBefore.Reads, pair.DowntimeAfter.Reads)
+	addDowntime(l.say("write downtime (incl. partial)"), pair.DowntimeBefore.Writes, pair.DowntimeAfter.Writes)
+	addDowntime(l.say("read downtime (incl. partial)"), pair.DowntimeBefore.Reads, pair.DowntimeAfter.Reads)
 
 	left := slices.Clone(pair.Changes)
 	put := func(title i18n.Msg, wanted func(result.Change) bool) {
