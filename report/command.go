@@ -74,10 +74,10 @@ func (t *table) systemNames() (names []string) {
 	return slices.Compact(names)
 }
 
-// failed is the first run that did not pass; nil if all did.
+// failed is the first run that did not pass, which may be that of another seed; nil if all did.
 func (s *section) failed() *result.Result {
 	for _, y := range s.systems {
-		for _, r := range y.runs {
+		for _, r := range slices.Concat(y.runs, y.otherSeeds()) {
 			if r.Verdict != result.Pass {
 				return r
 			}
@@ -91,7 +91,7 @@ func (s *section) needed(r *result.Result) []string {
 	names := []string{r.System}
 	for i := 0; i < len(names); i++ {
 		for _, y := range s.systems {
-			if !slices.Contains(names, y.name) && s.looksAt(names[i], r.Seed, y.name) {
+			if !slices.Contains(names, y.name) && s.looksAt(names[i], y.name) {
 				names = append(names, y.name)
 			}
 		}
@@ -100,11 +100,10 @@ func (s *section) needed(r *result.Result) []string {
 }
 
 // looksAt says whether an expectation of a system names another one (lost < kafka.lost).
-func (s *section) looksAt(system string, seed uint64, other string) bool {
+func (s *section) looksAt(system, other string) bool {
 	for _, y := range s.systems {
-		for _, r := range y.runs {
-			if y.name == system && r.Seed == seed &&
-				slices.ContainsFunc(r.Expectations, func(e result.Expectation) bool { return strings.Contains(e.Check, other+".") }) {
+		for _, r := range slices.Concat(y.runs, y.otherSeeds()) {
+			if y.name == system && slices.ContainsFunc(r.Expectations, func(e result.Expectation) bool { return strings.Contains(e.Check, other+".") }) {
 				return true
 			}
 		}

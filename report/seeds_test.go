@@ -161,7 +161,7 @@ func TestFailuresOfOtherSeedsCount(t *testing.T) {
 	for _, format := range []string{"table", "markdown", "html"} {
 		text := oneLine(render(t, format, &result.File{Results: []*result.Result{r}}, Options{}))
 		for _, want := range []string{"was 12s with seed 2, fails with 1 of 3 seeds", "10s, seed: 1}", "VIOLATION with 1 of 3 seeds (--seed 3)",
-			"INVALID with 1 of 4 seeds (--seed 4)"} {
+			"INVALID with 1 of 4 seeds (--seed 4)", "mqsim run s --seed 2"} {
 			require.Contains(t, text, want, format)
 		}
 	}

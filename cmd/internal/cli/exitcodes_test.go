@@ -191,6 +191,7 @@ func crossScenarios(t *testing.T) {
 		assert.Contains(t, read("r.ndjson"), `"action":"fail"`)
 		assert.Regexp(t, `(?s)"verdict": ?"fail".*"results"`, read("r.json"))
 		assert.Contains(t, read("r.md"), "❌")
+		requireVerdict(t, codeFail, run+" "+findOptOut(t, out, `Reproduce: mqsim run s.yaml (--seed \d+)`))
 
 		files{"s.yaml": strings.Replace(raceScenario, "problems == 0", findOptOut(t, out, `one seed: (\{.*?\})`), 1)}.Write(t, ".")
 		requireVerdict(t, codeOK, run+" --other-seeds 9")
