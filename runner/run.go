@@ -151,7 +151,7 @@ func (p *pool) run(ctx context.Context) {
 		passes++
 	}
 	for i := range p.jobs {
-		tasks[i] = p.opt.Meter.plan(estimates[i], passes)
+		tasks[i] = p.opt.Meter.plan(estimates[i].Estimate, passes)
 	}
 	var wg sync.WaitGroup
 	for range min(workers(p.opt.Jobs), max(1, len(p.jobs))) {
