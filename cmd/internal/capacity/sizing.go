@@ -203,9 +203,9 @@ func (z *sizer) shrink(ctx context.Context) error {
 			z.Smallest = size
 		}
 	}
-	z.Why = i18n.Textf("The smallest cluster that carries it has %s (run).", z.setting(z.Smallest))
+	z.Why = i18n.Textf("The smallest cluster that carries it has %s.", z.setting(z.Smallest))
 	if z.step > 1 && z.Smallest%z.step == 0 {
-		z.Why = i18n.Textf("The smallest cluster with equal zones that carries it has %s (run).", z.setting(z.Smallest))
+		z.Why = i18n.Textf("The smallest cluster with equal zones that carries it has %s.", z.setting(z.Smallest))
 	}
 	z.Why = sentences(z.Why, untried)
 	return nil
