@@ -76,8 +76,7 @@ func TestAcceptedChangesAreNoConfiguration(t *testing.T) {
 	}
 
 	require.Empty(t, unreadOf(AcceptFile, "# min.insync.replicas=1 is enough here\nbus kafka.broker.min.insync.replicas=1\n"))
-	require.Empty(t, unreadOf("ci/approved.txt", "./ kafka.broker.min.insync.replicas=1\n"))
-	require.NotEmpty(t, unreadOf("notes.txt", "./kafka-configs.sh --add-config min.insync.replicas=1\n"))
+	require.NotEmpty(t, unreadOf("tune.sh", "#!/bin/sh\n./set-config.sh min.insync.replicas=1\n"), "a call of a script looks like an accepted line")
 }
 
 func TestTopicsJoinTheOnlyDeployment(t *testing.T) {

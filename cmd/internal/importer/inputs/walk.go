@@ -17,8 +17,8 @@ var (
 	passedOver   = lazyregexp.New(`^(\..*|node_modules|vendor|target|testdata|roles|group_vars|host_vars)/$`)
 	chartValues  = lazyregexp.New(`values.*\.ya?ml$`)
 	overrideFile = lazyregexp.New(`^(.*compose)\.override(\.ya?ml)$`)
-	// ownContent matches a report of mqsim in JSON, and a line of compare --accept in a file of any name. Both quote settings but deploy nothing.
-	ownContent  = lazyregexp.New(`(?m)"schema": ?"mqsim\.|"name": "mqsim audit"|^\./\S* \w[\w-]*\.[^\s=]+=`)
+	// ownContent matches a report of mqsim in JSON, which quotes settings but deploys nothing.
+	ownContent  = lazyregexp.New(`"schema": ?"mqsim\.|"name": "mqsim audit"`)
 	localModule = lazyregexp.New(`(?m)^\s*source\s*=\s*"(\.[^"]*)"`)
 	// listedPath matches an entry of a list, or the value of path, in a kustomization.
 	listedPath = lazyregexp.New(`(?m)(?:^[ \t-]*path: |^[ \t]*- |^[ \t-]*\{path: |[\[,] *)["']?([\w./-]+)`)
