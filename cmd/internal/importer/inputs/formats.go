@@ -49,7 +49,7 @@ var formats = []*format{
 			"modules and their callers, variables (required ones also from an example of `.tfvars`) and locals"},
 	{name: "Ansible", unit: eachFile, files: lazyregexp.New(`\.ya?ml$`), indirect: true,
 		content: lazyregexp.New(`(?m)^[- ] hosts: *\S|^kafka_broker:`),
-		reads:   "inventories, playbooks and roles, whichever you pass ([details](audit.md)); inventories of cp-ansible"},
+		reads:   "inventories, playbooks and roles, whichever you pass ([details](audit.md#ansible)); inventories of cp-ansible"},
 	{name: "Kubernetes", unit: eachFolder, files: lazyregexp.New(`\.ya?ml$`),
 		content: lazyregexp.New(`(?m)^kind:`),
 		reads: "workloads with their ConfigMaps, init containers and hooks; OpenShift templates; Strimzi, Confluent for Kubernetes, Koperator, and the " +
