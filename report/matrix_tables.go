@@ -56,7 +56,8 @@ func (m *Matrix) isSecondRate(k int) bool {
 	if k == 0 || k == len(m.Columns) || m.Columns[k].Show != result.ShowRate || m.Columns[k-1].Show != result.ShowRate {
 		return false
 	}
-	return len(m.listOutcomes(k)) == 1 && len(m.listOutcomes(k-1)) > 1
+	hasBoth := func(row []*outcome) bool { return row[k] != nil && row[k-1] != nil }
+	return len(m.listOutcomes(k)) == 1 && len(m.listOutcomes(k-1)) > 1 && slices.ContainsFunc(m.outcomes, hasBoth)
 }
 
 func (t *table) askQuestion(m *Matrix, part MatrixTable) (question, hint string) {

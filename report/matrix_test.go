@@ -224,6 +224,18 @@ cases:
 	})
 }
 
+func TestTheOnlyRateOfASystemKeepsItsColumn(t *testing.T) {
+	f := runCases(t, `name: rates
+duration: 2s
+workload: {producerRate: 100}
+systems: {a: {model: rabbitmq}, b: {like: a}, c: {like: a}}
+cases:
+  slow: {show: rate, only: [a, b]}
+  fast: {show: rate, only: [c]}
+`, 0)
+	require.Contains(t, oneLine(render(t, "table", f, Options{})), " slow fast a 100/s ")
+}
+
 func TestAShortChineseLabelIsNotBroken(t *testing.T) {
 	for label, want := range map[string]string{"延迟": "延迟", "吞吐量": "吞吐量", "全部断电": "全部\n断电"} {
 		require.Equal(t, want, breakLabel(label))
