@@ -115,11 +115,12 @@ func EstimateOf(sc *scenarios.Scenario, sys *scenarios.System) Estimate {
 		var sent int64
 		for _, g := range s.Producers {
 			sent += due(g.Rate, sc.Duration, min(most, producerCeiling(&g, s, hardware)))
-			e.isBound = e.isBound || slices.ContainsFunc(g.Rate, func(step models.RateStep) bool { return step.Max })
+			e.isBound = e.isBound || slices.ContainsFunc(g.Rate, isMax)
 		}
 		if i == 0 {
 			for _, o := range sc.OperationsOf(sys.Name) { // set-rate
 				sent += due(o.Rate, sc.Duration-o.At.Min, most)
+				e.isBound = e.isBound || slices.ContainsFunc(o.Rate, isMax)
 			}
 		}
 		sent = min(sent, most*int64(sc.Duration/sim.Millisecond)/1000)
@@ -138,6 +139,8 @@ func EstimateOf(sc *scenarios.Scenario, sys *scenarios.System) Estimate {
 	}
 	return e
 }
+
+func isMax(step models.RateStep) bool { return step.Max }
 
 // clusterEstimate is what a system takes without any message.
 func clusterEstimate(sc *scenarios.Scenario, sys *scenarios.System) (e Estimate) {

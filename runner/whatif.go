@@ -38,8 +38,8 @@ func WhatIf(ctx context.Context, before, after *scenarios.Scenario, opt Options,
 		if changed == nil || after.Digest(sys.Name) == before.Digest(sys.Name) {
 			continue // the case no longer applies to this system, or the change does not concern it
 		}
-		both := EstimateOf(before, sys)
-		both.Time += EstimateOf(after, changed).Time
+		first, second := EstimateOf(before, sys), EstimateOf(after, changed)
+		both := Estimate{Time: first.Time + second.Time, isBound: first.isBound || second.isBound}
 		for _, seed := range seeds {
 			a, b := job{before, sys, seed, nil}, job{after, changed, seed, nil}
 			list = append(list, comparison{a, b, opt.Meter.plan(both, 2)})
