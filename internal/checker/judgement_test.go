@@ -164,7 +164,8 @@ func checkDowntime(t *testing.T, e Expectation, outage result.Incident) result.E
 	j := Judge(&tell(t, healthyRun+"fault crash 1s 2s").in)
 	j.metrics["write_downtime"] = result.Int(10)
 
-	outage.Side, outage.Kind, outage.To = result.WriteSide, result.Down, result.Int(10)
+	outage.Side, outage.Kind = result.WriteSide, result.Down
+	outage.To = result.Int(10)
 	r := result.Result{Window: [2]result.Number{0, result.Int(100)}, Incidents: []result.Incident{outage}}
 	j.Check(&r, []Expectation{e}, nil)
 	return r.Expectations[0]

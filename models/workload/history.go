@@ -104,7 +104,8 @@ func NewHistory(streams []StreamInfo, producers []ProducerInfo, groups []GroupIn
 		for _, stream := range slices.Compact(reads[g]) {
 			for _, p := range writers[stream] {
 				if !reach[p] {
-					reach[p], h.audience[p], h.got[p] = true, append(h.audience[p], g), append(h.got[p], nil)
+					reach[p] = true
+					h.audience[p], h.got[p] = append(h.audience[p], g), append(h.got[p], nil)
 				}
 			}
 		}

@@ -96,7 +96,8 @@ func TestThePictureShowsWhatTheFirstCommandPrints(t *testing.T) {
 	for lang, suffix := range map[string]string{"en": "", "zh": ".zh-CN"} {
 		tables := readTables(runFirstCommand(t).print(t, "run", "comparison", "-f", "markdown", "--lang", lang))
 		require.Len(t, tables, 3)
-		waits, losses, prices := tables[0], tables[1], tables[2]
+		waits, losses := tables[0], tables[1]
+		prices := tables[2]
 
 		var drawn string
 		for _, text := range regexp.MustCompile(`>([^<]*)</text>`).FindAllStringSubmatch(read(repo.Path("docs/images/comparison.light"+suffix+".svg")), -1) {

@@ -180,7 +180,8 @@ func (p *picture) drawWaits(row int) {
 	}
 
 	for j := 0; j < len(entries); {
-		fill, size, count := "cell", largeText, 1
+		fill, size := "cell", largeText
+		count := 1
 		if entries[j].Tone == "stuck" {
 			fill, size = "long", smallText
 			for j+count < len(texts) && texts[j+count] == texts[j] {

@@ -39,7 +39,8 @@ var pluginSetting = lazyregexp.New(
 
 // unknown tells of a name that the section does not have; one that the manual has and nothing here depends on is counted.
 func (r *clusterReader) unknown(c *Cluster, section models.Section, it source.Item, others source.Items) {
-	t, full, as := product.Tables()[c.Model], cmp.Or(c.real, c.full), it.Spelling()
+	t, full := product.Tables()[c.Model], cmp.Or(c.real, c.full)
+	as := it.Spelling()
 	if t.Knows(section, it.Name) {
 		r.idleSetting(c, section, it)
 		if version := t.GoneWith(it.Name); version != "" && models.CompareVersions(full, version) >= 0 && it.Why.IsZero() {

@@ -43,7 +43,8 @@ func (n *Node) locator(d *Declaration) string {
 	if word == "" && k.OneLocator {
 		word = cmp.Or(p.MasterLocator, d.Args.MasterLocator)
 	}
-	if word = cmp.Or(word, k.LeaderLocator); word != "" && word != ClientLocal {
+	word = cmp.Or(word, k.LeaderLocator)
+	if word != "" && word != ClientLocal {
 		return Balanced
 	}
 	return word

@@ -44,7 +44,7 @@ func FuzzCursor(f *testing.F) {
 				r.QueueOffset() != s.QueueOffset() || r.StoreTimestamp() != s.StoreTimestamp() {
 				t.Fatalf("%+v\n%+v", r, s)
 			}
-			if x.Pos()-at != int64(r.Size()) || r.BodyLen() > 0 && BodyCRC(x.BodyBytes()) != r.CRC() {
+			if x.Pos()-at != int64(r.Size()) || (r.BodyLen() > 0 && BodyCRC(x.BodyBytes()) != r.CRC()) {
 				t.Fatalf("%d bytes: %+v", x.Pos()-at, r)
 			}
 		}

@@ -89,7 +89,8 @@ func TestDispatchBeginsWhereTheQueuesEndUnlessTheVersionTakesTheConfirmOffset(t 
 		fromEnd, controller, restored bool
 	}{{"4.9", false, false, true}, {"5.x", true, false, false}, {"controller mode", false, true, false}} {
 		opt := testOptions()
-		opt.ReputFromEnd, opt.Confirm, opt.CheckpointEvery = c.fromEnd, c.controller, sim.Second
+		opt.ReputFromEnd, opt.Confirm = c.fromEnd, c.controller
+		opt.CheckpointEvery = sim.Second
 		r := newRig(t, 1, opt)
 		r.start()
 		for _, topic := range "BAAA" {
