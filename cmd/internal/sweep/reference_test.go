@@ -475,7 +475,7 @@ func (t *traffic) longestSilence(from, until time.Duration, counts func(lane) bo
 	}
 	for l, waits := range t.waits {
 		for _, w := range waits {
-			if counts(l) && w.served {
+			if counts(l) && w.served && t.ofProducers { // a delivery can precede its acknowledgement, at which its wait would end
 				successes = append(successes, w.to)
 			}
 			if counts(l) && !w.routed && w.bad(t.limitOf(l)) {
