@@ -68,7 +68,7 @@ func TestMeterFollowsRuns(t *testing.T) {
 
 // The estimate of a run at full load is an upper bound. Weighed by it, the comparison's last minute was "41 minutes".
 func TestMeterWeighsNoRunAtFullLoadAgainstOthers(t *testing.T) {
-	sc, problems := scenarios.Load("x.yaml", []byte(`{name: x, duration: 2s, workload: {producerRate: max}, systems: {kafka: {}}}`))
+	sc, problems := scenarios.Load("x.yaml", []byte(`{name: x, duration: 2s, workload: {producerRate: max}, systems: {kafka: {version: "4.2"}}}`))
 	require.Empty(t, problems)
 
 	var m Meter
