@@ -17,7 +17,8 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// runner.TestLibraryMatchesItsBaseline checks that runner/testdata/library-baseline.json has exactly the results of the source, so the file stands for this build.
+// runner.TestLibraryMatchesItsBaseline checks that runner/testdata/library-baseline.json has exactly the results of the source,
+// so the file stands for this build.
 func TestOtherResultsHaveAnotherVersion(t *testing.T) {
 	now := readBaseline(t, "../../../runner/testdata/library-baseline.json")
 	require.Equal(t, result.Version, now.Version, "renew the baseline: make baseline")
