@@ -49,4 +49,5 @@ expect:
         en: "the messages held by the hung consumer are redelivered after 60 s"
         zh: "卡住的消费者已取走的消息在 60 秒后重新投递"
     - check: duplicates >= 10
+      seed: 1  # a crash just after the slave has copied the offsets repeats almost nothing
       because: {en: "the new master has older consumer offsets", zh: "新 master 上的消费位点较旧"}
