@@ -87,6 +87,19 @@ faults: [{at: 10s, permanent: true, %s}]
 	})
 }
 
+// Retries on the other broker group save the last sends to four of the dead queues. The fifth must not be told as a part of their downtime.
+func TestDeadPartitionObjectsBesideDowntimeThatEnded(t *testing.T) {
+	r := runText(t, `
+name: dead
+seed: 885
+duration: 43s
+systems: {rocketmq: {version: "5.3", brokerGroups: 2, slaves: 0}}
+streams: [{name: orders, partitions: 5, producers: [{rate: 3, send: async}]}]
+faults: [{at: 10s, permanent: true, action: partition, between: [producers, primary]}]
+`)
+	assert.Contains(t, impact.ListKinds(r), impact.WritesUnrecovered)
+}
+
 // With many producers and partitions, some never meet again after the repair. That must not pass for a dead partition.
 func TestRepairedPartitionDoesNotObject(t *testing.T) {
 	eachDraw(t, func(t *testing.T, seed int, random *rand.Rand) {

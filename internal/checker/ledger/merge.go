@@ -109,6 +109,9 @@ func covers(long, short *result.Incident) bool {
 		short.From < long.From-2*margin(long) || short.To > long.To+2*margin(long) {
 		return false
 	}
+	if short.Open && !long.Open {
+		return false // it would be said to have ended, and the run would lose its problem
+	}
 	if short.Side == result.WriteSide && short.Kind == result.Down && !includes(long.Partitions, short.Partitions) && !includes(short.Clients, long.Clients) {
 		return false // together they would name producers on partitions on which those were not down
 	}
