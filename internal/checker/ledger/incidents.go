@@ -323,7 +323,9 @@ func (l *Ledger) quietAfter(in *incident) sim.Time {
 		if s.open || s.after-s.to < s.lane.limit {
 			return 0
 		}
-		next = min(next, s.lane.nextDue(in.To))
+		if hasMovedOn := s.lane.nextDue(s.to) < in.To; !hasMovedOn { // else its messages go elsewhere, and test nothing here
+			next = min(next, s.lane.nextDue(in.To))
+		}
 	}
 	if next < l.run.Duration && next-in.To < settling*in.spans[0].lane.limit {
 		return 0

@@ -74,7 +74,7 @@ func (l load) ledger(findings ...Finding) *Ledger {
 				continue
 			}
 			id := h.NextID(p)
-			h.BeginSend(id, due, due, 0, -1, false)
+			h.BeginSend(id, m.due, m.due, 0, -1, false)
 			events = append(events, event{m.done, func() { h.EndSend(id, m.done, m.answer) }})
 			if m.answer.Outcome != models.Acked {
 				continue

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
 
 	objections "github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/models/workload"
@@ -23,6 +24,28 @@ func TestOutagesThatRecurUntilTheEndStayDowntime(t *testing.T) {
 	r := &result.Result{Ledger: &result.Ledger{}, Incidents: l.Incidents()}
 	assert.Equal(t, result.Int(6), objections.MeasureDowntime(r).Longest.Length)
 	assert.Contains(t, objections.ListKinds(r), objections.WritesUnrecovered)
+}
+
+func TestAProducerThatHasMovedOnDoesNotShowTheEndOfDowntime(t *testing.T) {
+	l := load{partitions: 2, producers: 2, every: 1500 * ms, final: []workload.FinalSend{{Producer: 0}, {Producer: 1}}, fate: func(m *message) {
+		hasMovedOn := m.producer == 0 && m.due >= 20*s
+		if m.producer == 0 && m.due > 58*s {
+			m.due, m.done = m.due+100*ms, m.done+100*ms // just after the other's last send
+		}
+
+		m.partition, m.answer.Partition = 0, 0
+		if hasMovedOn {
+			m.partition, m.answer.Partition = 1, 1
+		} else if m.due >= 10*s {
+			m.fail()
+			m.answer.FirstTry = 1
+		}
+	}}.ledger()
+
+	incidents := l.Incidents()
+	require.Len(t, incidents, 1)
+	assert.Equal(t, "58.5", incidents[0].To.Fixed(1))
+	assert.Equal(t, "1.5", incidents[0].Quiet.Fixed(1), "nothing was sent to the partition until the load ended")
 }
 
 func isUnrecovered(l load) bool {
