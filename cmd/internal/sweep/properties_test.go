@@ -254,11 +254,27 @@ func (o *observation) findStoppedProducers() (harms []string) {
 		}
 
 		failed := slices.DeleteFunc(sends, func(w wait) bool { return w.from <= lastAck })
-		if n := len(failed); n > 1 && failed[n-1].from-failed[0].from > 2*limit {
+		n := len(failed)
+		keptFailing := n > 1 && failed[n-1].from-failed[0].from > 2*limit
+		if keptFailing && !o.history.writes.isWithinEndedStop(failed[0].from, failed[n-1].to) {
 			harms = append(harms, producer+" never wrote again")
 		}
 	}
 	return harms
+}
+
+// isWithinEndedStop reports whether no client was served during a period, and some client was served after it.
+// A producer that seldom sends can have its last send in such a stop. Nothing then shows a fault of its own.
+func (t *traffic) isWithinEndedStop(from, to time.Duration) (hasEnded bool) {
+	for _, waits := range t.waits {
+		for _, w := range waits {
+			if w.served && w.to >= from && w.to <= to {
+				return false
+			}
+			hasEnded = hasEnded || (w.served && w.to > to)
+		}
+	}
+	return hasEnded
 }
 
 // collectWaits returns the waits of some producers or groups, in the order in which they began.
