@@ -74,7 +74,7 @@ type Cluster struct {
 	cpu Value // the cores; zero if the files do not limit them
 	tls Value // without a value if nothing is known to be encrypted
 
-	deadLettered map[string]bool // the queues that get nothing but dead letters
+	deadLettered map[deployment.Address]bool // the queues that get nothing but dead letters
 
 	abridged      bool     // Streams lacks some kinds
 	cutPartitions bool     // Partitions is less than the files say
@@ -136,6 +136,11 @@ type Stream struct {
 	// standsFor is the sum of Cluster.LoadedPartitions over all that the stream is an example of, if isExample.
 	standsFor int
 	isExample bool
+}
+
+// address is that of a declared queue, or of the first one for which an example stands.
+func (s *Stream) address() deployment.Address {
+	return deployment.Address{Vhost: s.Vhost, Name: cmp.Or(s.Names...)}
 }
 
 // Fact is something about the cluster as it is that wants a look.

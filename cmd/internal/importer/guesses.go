@@ -48,7 +48,7 @@ func (c *Cluster) LoadedPartitions(s *Stream) int {
 }
 
 func (c *Cluster) getsDeadLetters(s *Stream) bool {
-	return len(s.Names) > 0 && c.deadLettered[s.Names[0]] && !deployment.UnresolvedName(s.Names[0])
+	return len(s.Names) > 0 && c.deadLettered[s.address()] && !deployment.UnresolvedName(s.Names[0])
 }
 
 // writeWorkload writes the load of the clusters that have no streams of their own.

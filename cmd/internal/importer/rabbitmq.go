@@ -31,8 +31,9 @@ type rabbitCluster struct {
 	all    source.Items
 	memory int64
 
-	relativeLimit Place    // of a disk_free_limit that is a multiple of the memory
-	exchanges     []string // that the scenario declares, by their names in the files
+	relativeLimit Place                // of a disk_free_limit that is a multiple of the memory
+	exchanges     []deployment.Address // that the scenario declares, as the files name them
+	queuesNamed   map[string][]*Stream // the entries of Declared
 }
 
 // rabbitmq makes an entry of the machines of a cluster, and of the definitions.
@@ -492,6 +493,7 @@ func (k *rabbitCluster) queues() {
 	for _, q := range b.Queues {
 		k.Declared = append(k.Declared, k.stream(q, cmp.Or(q.Kind, b.DefaultTypes[q.Vhost], usual)))
 	}
+	k.indexQueues()
 	k.deadLettered = k.deadQueues()
 	k.setExamples(k.examplesOf(slices.DeleteFunc(slices.Clone(k.Declared), func(s Stream) bool { return k.getsDeadLetters(&s) })))
 	if !slices.ContainsFunc(k.Declared, func(s Stream) bool { return !s.Temporary() }) {
@@ -667,188 +669,5 @@ func (k *rabbitCluster) unnamed() {
 		other := Stream{Name: "queue", Partitions: 1, Section: models.Queue, Why: i18n.T("a queue of any other name")}
 		k.Declared = slices.Insert(k.Declared, 0, other)
 		k.setExamples(slices.Insert(examples, 0, other))
-	}
-}
-
-// deadTargets are the queues that get the dead letters of a queue with these settings, each with the binding that leads there.
-func (k *rabbitCluster) deadTargets(name string, settings []Value) (exchange string, targets []deployment.Binding) {
-	value := func(suffix string) (string, bool) {
-		i := slices.IndexFunc(settings, func(v Value) bool { return strings.HasSuffix(v.Name, suffix) })
-		if i < 0 {
-			return "", false
-		}
-		return settings[i].Value, true
-	}
-	exchange, ok := value("dead-letter-exchange")
-	if !ok {
-		return "", nil
-	}
-	routing, set := value("dead-letter-routing-key")
-	if !set {
-		routing = name
-	}
-	if exchange == "" {
-		return "", []deployment.Binding{{Queue: routing}}
-	}
-	kind := k.r.Out.Definitions.Exchanges[exchange]
-	for _, b := range k.r.Out.Definitions.Bindings {
-		if b.Exchange == exchange && (kind == "fanout" || kind == "topic" || b.Key == routing) {
-			targets = append(targets, b)
-		}
-		if len(targets) == maxExamples { // they only connect the queues of the scenario
-			break
-		}
-	}
-	return exchange, targets
-}
-
-// deadQueues are the queues that others send their dead letters to. Of queues that send them to each other, as a queue
-// and its retry queue do, the one without a TTL gets the producers' messages, or else the first.
-func (k *rabbitCluster) deadQueues() map[string]bool {
-	out, next, expires := map[string]bool{}, map[string][]string{}, map[string]bool{}
-	for i, q := range k.r.Out.Definitions.Queues {
-		s := &k.Declared[i]
-		expires[q.Name] = valueOf(s.Settings, "x-message-ttl")+valueOf(s.Policy, "message-ttl") != ""
-		_, targets := k.deadTargets(q.Name, slices.Concat(s.Settings, s.Policy))
-		for _, t := range targets {
-			if t.Queue != q.Name {
-				out[t.Queue], next[q.Name] = true, append(next[q.Name], t.Queue)
-			}
-		}
-	}
-	reached := map[string]bool{}
-	var reach func(name string)
-	reach = func(name string) {
-		if !reached[name] {
-			reached[name] = true
-			for _, target := range next[name] {
-				reach(target)
-			}
-		}
-	}
-	for _, starts := range []func(*deployment.Queue) bool{
-		func(q *deployment.Queue) bool { return !out[q.Name] && !expires[q.Name] },
-		func(q *deployment.Queue) bool { return len(next[q.Name]) > 0 && !expires[q.Name] },
-		func(q *deployment.Queue) bool { return !out[q.Name] || len(next[q.Name]) > 0 },
-	} {
-		for _, q := range k.r.Out.Definitions.Queues {
-			if !reached[q.Name] && starts(q) {
-				out[q.Name] = false
-				reach(q.Name)
-			}
-		}
-	}
-	return out
-}
-
-// deadLetters adds the exchanges that the streams' queues name, and the queues behind them.
-func (k *rabbitCluster) deadLetters() {
-	for i := 0; i < len(k.Streams) && len(k.Streams) < 2*maxExamples; i++ {
-		s := &k.Streams[i]
-		exchange, targets := k.deadTargets(s.Names[0], append(slices.Clone(s.Settings), s.Policy...))
-		for _, t := range targets {
-			to := k.deadQueue(t.Queue)
-			if exchange != "" && to != "" {
-				k.bind(to, k.exchangeName(exchange), routingKey(t.Key))
-			}
-			for _, list := range [][]Value{k.Streams[i].Settings, k.Streams[i].Policy} {
-				for j := range list {
-					if exchange == "" && to != "" && strings.HasSuffix(list[j].Name, "dead-letter-routing-key") {
-						list[j].Value = to + "-0" // what a scenario calls the queue
-					}
-				}
-			}
-		}
-	}
-}
-
-// exchangeName returns the name of an exchange in the scenario, where it is part of lists.
-func (k *rabbitCluster) exchangeName(name string) string {
-	if name == "" || slices.Contains([]string{"amq.direct", "amq.fanout", "amq.topic"}, name) {
-		return name
-	}
-	i := slices.Index(k.exchanges, name)
-	if i < 0 {
-		i, k.exchanges = len(k.exchanges), append(k.exchanges, name)
-	}
-	if fit := source.PlainName(strings.TrimPrefix(name, "amq.")); fit != name {
-		return cmp.Or(fit, "exchange") + "-" + strconv.Itoa(i+1)
-	}
-	return name
-}
-
-var listSyntax = lazyregexp.New(`[^\w.*#-]`)
-
-// routingKey returns a routing or binding key in a form that fits into a list.
-func routingKey(key string) string { return listSyntax.ReplaceAllString(key, "-") }
-
-// declareExchanges gives the exchanges that queues and policies name their names in the scenario, and declares them.
-func (k *rabbitCluster) declareExchanges() {
-	lists := [][]Value{k.Settings[models.Policy]}
-	for _, s := range k.Streams {
-		lists = append(lists, s.Settings, s.Policy)
-	}
-	for _, list := range lists {
-		for i, v := range list {
-			if strings.HasSuffix(v.Name, "-exchange") {
-				list[i].Value = k.exchangeName(v.Value)
-			} else if strings.HasSuffix(v.Name, "-routing-key") {
-				list[i].Value = routingKey(v.Value)
-			}
-		}
-	}
-	var declared []string
-	for _, name := range k.exchanges {
-		kind := k.r.Out.Definitions.Exchanges[name]
-		if kind != "fanout" && kind != "topic" {
-			kind = "direct"
-		}
-		declared = append(declared, k.exchangeName(name)+":"+kind)
-	}
-	if len(declared) > 0 {
-		k.key("exchanges", "["+strings.Join(declared, ", ")+"]", k.r.Out.Definitions.At, result.Text{})
-	}
-}
-
-// deadQueue is the stream of a queue that gets dead letters, "" if no file declares it.
-func (k *rabbitCluster) deadQueue(name string) string {
-	for i := range k.Streams {
-		if k.Streams[i].Names[0] == name {
-			return k.Streams[i].Name
-		}
-	}
-	for _, declared := range k.Declared {
-		if declared.Names[0] == name {
-			s := declared.example()
-			s.Dead, s.Why = true, i18n.T("the dead-letter queue")
-			for i := range k.Streams { // it no longer is one of the queues for which another stream stands
-				k.Streams[i].Names = slices.DeleteFunc(k.Streams[i].Names, func(other string) bool { return other == name && name != k.Streams[i].Names[0] })
-			}
-			return k.addExample(s)
-		}
-	}
-	return ""
-}
-
-// bind binds the queue of a stream to an exchange.
-func (k *rabbitCluster) bind(stream, exchange, routing string) {
-	for i := range k.Streams {
-		s := &k.Streams[i]
-		if s.Name != stream {
-			continue
-		}
-		one := exchange
-		if routing != "" {
-			one += ":" + routing
-		}
-		for j := range s.Settings {
-			if v := &s.Settings[j]; v.Name == "bindings" {
-				if !strings.Contains(v.Value, one) {
-					v.Value = strings.TrimSuffix(v.Value, "]") + ", " + one + "]"
-				}
-				return
-			}
-		}
-		s.Settings = append(s.Settings, Value{Name: "bindings", Value: "[" + one + "]", At: s.At})
 	}
 }

@@ -323,7 +323,7 @@ func (r *Reader) Declared(kind string, t *source.Tree) bool {
 		b.At, b.Policies = source.OrPlace(b.At, t.At), append(b.Policies, p)
 		return len(p.Items) > 0
 	case "exchange":
-		b.SetExchange(t.Str("name"), t.Str("type"))
+		b.SetExchange(t.Str("vhost"), t.Str("name"), t.Str("type"))
 	case "binding":
 		b.Bindings = append(b.Bindings, deployment.Binding{Vhost: t.Str("vhost"), Exchange: t.Str("source"), Queue: t.Str("destination"), Key: t.Str("routing_key")})
 		return true

@@ -61,7 +61,7 @@ func (r *Reader) ReadDefinitions(t *source.Tree) {
 	}
 	r.readQueues(t, listed)
 	for _, x := range t.Items("exchanges") {
-		b.SetExchange(x.Str("name"), x.Str("type"))
+		b.SetExchange(x.Str("vhost"), x.Str("name"), x.Str("type"))
 	}
 	for _, x := range t.Items("bindings") {
 		if x.Str("destination_type") == "queue" {

@@ -477,7 +477,7 @@ func (t *task) declare() {
 		}
 		known = t.r.images.Declared("queue", source.Replaced(args, source.Object(args.At, "vhost", vhost, "arguments", arguments))) && !source.Unset(args.Str("name"))
 	case t.is("rabbitmq_exchange"):
-		t.r.Out.Definitions.SetExchange(args.Str("name"), args.Str("type")+args.Str("exchange_type"))
+		t.r.Out.Definitions.SetExchange(vhost, args.Str("name"), args.Str("type")+args.Str("exchange_type"))
 	default:
 		t.r.Out.Definitions.Bindings = append(t.r.Out.Definitions.Bindings, deployment.Binding{Vhost: vhost,
 			Exchange: args.Str("name") + args.Str("source"), Queue: args.Str("destination") + args.Str("dest"), Key: args.Str("routing_key")})

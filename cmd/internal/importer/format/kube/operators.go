@@ -357,7 +357,7 @@ func (r *Reader) topology(t *source.Tree, kind string) {
 	case "Vhost":
 		b.SetDefaultType(spec.Str("name"), r.native.QueueType(spec.Get("defaultQueueType")))
 	case "Exchange":
-		b.SetExchange(spec.Str("name"), spec.Str("type"))
+		b.SetExchange(spec.Str("vhost"), spec.Str("name"), spec.Str("type"))
 	case "Binding":
 		if spec.Str("destinationType") == "queue" {
 			b.Bindings = append(b.Bindings, deployment.Binding{Vhost: spec.Str("vhost"), Exchange: spec.Str("source"),

@@ -1,0 +1,57 @@
+package importer
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+)
+
+// showDeadLetters lists each stream with its virtual host, its role and its connections.
+func showDeadLetters(c *Cluster) (shown []string) {
+	for _, s := range c.Streams {
+		shown = append(shown, fmt.Sprintf("%s/%s dead=%t to=%s from=%s", s.Vhost, s.Names[0], s.Dead,
+			valueOf(s.Settings, "x-dead-letter-exchange"), valueOf(s.Settings, "bindings")))
+	}
+	return shown
+}
+
+func TestDeadLettersStayInTheirVirtualHost(t *testing.T) {
+	for name, c := range map[string]struct {
+		definitions, exchanges string
+		want                   []string
+	}{
+		"an exchange of the same name elsewhere": {`{
+			"exchanges": [{"vhost": "a", "name": "x", "type": "fanout"}, {"vhost": "b", "name": "x", "type": "direct"}],
+			"queues": [{"vhost": "a", "name": "in", "arguments": {"x-dead-letter-exchange": "x"}}, {"vhost": "a", "name": "dead"}, {"vhost": "b", "name": "work"}],
+			"bindings": [{"vhost": "a", "source": "x", "destination": "dead", "destination_type": "queue"},
+				{"vhost": "b", "source": "x", "destination": "work", "destination_type": "queue", "routing_key": "in"}]}`,
+			"[x:fanout]", []string{"a/in dead=false to=x from=", "b/work dead=false to= from=", "a/dead dead=true to= from=[x]"}},
+		"a queue of the same name elsewhere": {`{
+			"queues": [{"vhost": "b", "name": "q"}, {"vhost": "a", "name": "q"},
+				{"vhost": "a", "name": "in", "arguments": {"x-dead-letter-exchange": "", "x-dead-letter-routing-key": "q"}}]}`,
+			"", []string{"b/q dead=false to= from=", "a/in dead=false to= from=", "a/q dead=true to= from="}},
+		"two hosts with the same names": {`{
+			"exchanges": [{"vhost": "a", "name": "x", "type": "fanout"}, {"vhost": "b", "name": "x", "type": "topic"}],
+			"queues": [{"vhost": "a", "name": "in", "arguments": {"x-dead-letter-exchange": "x"}}, {"vhost": "a", "name": "dead"},
+				{"vhost": "b", "name": "in", "arguments": {"x-dead-letter-exchange": "x", "x-max-length": 5}}, {"vhost": "b", "name": "dead"}],
+			"bindings": [{"vhost": "a", "source": "x", "destination": "dead", "destination_type": "queue"},
+				{"vhost": "b", "source": "x", "destination": "dead", "destination_type": "queue", "routing_key": "#"}]}`,
+			"[x:fanout, x-2:topic]",
+			[]string{"a/in dead=false to=x from=", "b/in dead=false to=x-2 from=", "a/dead dead=true to= from=[x]", "b/dead dead=true to= from=[x-2:#]"}},
+		"queues whose host the files leave out": {`{
+			"exchanges": [{"vhost": "a", "name": "x", "type": "fanout"}],
+			"queues": [{"name": "in", "arguments": {"x-dead-letter-exchange": "x"}}, {"name": "dead"}],
+			"bindings": [{"vhost": "a", "source": "x", "destination": "dead", "destination_type": "queue"}]}`,
+			"[x:fanout]", []string{"/in dead=false to=x from=", "/dead dead=true to= from=[x]"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			inv, err := Read([]File{{"definitions.json", []byte(c.definitions)}}, Options{})
+			require.NoError(t, err)
+
+			assert.Equal(t, c.want, showDeadLetters(inv.Clusters[0]))
+			assert.Equal(t, c.exchanges, inv.Clusters[0].Topological("exchanges"))
+		})
+	}
+}
