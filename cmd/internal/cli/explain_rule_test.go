@@ -36,6 +36,8 @@ func TestExplainBeginsWithWhatWasNamed(t *testing.T) {
 		{"rabbitmq.version", "zh", `^rabbitmq.*版本\n`},
 		{"broker.session.timeout.ms", "en", `(?s)^broker.session.timeout.ms: kafka, broker.*\S\n\nK05: `},
 		{"broker.session.timeout.ms", "zh", `(?s)^broker.session.timeout.ms[:：].*\S\n\nK05: `},
+		{"kafka.producer.acks", "en", `^acks: kafka, producer`},
+		{"topic.min.insync.replicas", "en", `^min.insync.replicas: kafka, topic`},
 		{"fault", "en", `(?s)^fault: a term used in reports\n.*\S\n\nfault: scenario keyword\n`},
 		{"fault", "zh", `(?s)^fault[:：][^\n]*报告.*\S\n\nfault[:：]`},
 	} {

@@ -95,8 +95,10 @@ func explainTable(t *models.Table, word, lang string) []string {
 	var out []string
 	for _, list := range [][]models.Setting{t.Topology, t.Settings} {
 		for i := range list {
-			if list[i].Name == word || (list[i].Also == word && word != "") {
-				out = append(out, explainSetting(t, &list[i], lang))
+			s := &list[i]
+			isPath := word == s.Section.String()+"."+s.Name // as in --set
+			if s.Name == word || isPath || (s.Also == word && word != "") {
+				out = append(out, explainSetting(t, s, lang))
 			}
 		}
 	}
