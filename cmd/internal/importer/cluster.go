@@ -136,6 +136,8 @@ type Stream struct {
 	// standsFor is the sum of Cluster.LoadedPartitions over all that the stream is an example of, if isExample.
 	standsFor int
 	isExample bool
+	// hasDeadRoute says that its dead letters reach a declared queue.
+	hasDeadRoute bool
 }
 
 // address is that of a declared queue, or of the first one for which an example stands.

@@ -22,12 +22,34 @@ type deadRoute struct {
 	key string // of the binding
 }
 
-func (k *rabbitCluster) indexQueues() {
-	k.queuesNamed = map[string][]*Stream{}
-	for i := range k.Declared {
-		name := k.Declared[i].address().Name
-		k.queuesNamed[name] = append(k.queuesNamed[name], &k.Declared[i])
+// routing has the queues, exchanges and bindings of the files by their addresses, and the exchanges of the scenario.
+type routing struct {
+	targets  deployment.Index[*Stream] // the entries of Declared
+	kinds    deployment.Index[string]  // of exchanges
+	bindings deployment.Index[deployment.Binding]
+
+	renamed   deployment.Index[string] // what the scenario calls an exchange
+	exchanges []deployment.Exchange    // under those names
+}
+
+// builtInExchanges are the kinds of those that every virtual host has. Exported definitions do not list them.
+var builtInExchanges = map[string]string{"amq.direct": "direct", "amq.fanout": "fanout", "amq.topic": "topic"}
+
+func (k *rabbitCluster) indexExchanges() {
+	for _, x := range slices.Backward(k.r.Out.Definitions.Exchanges) { // the last declaration counts
+		k.kinds.Add(x.Address, x.Kind)
 	}
+	for _, b := range k.r.Out.Definitions.Bindings {
+		k.bindings.Add(deployment.Address{Vhost: b.Vhost, Name: b.Exchange}, b)
+	}
+}
+
+// exchangeKind returns fanout or topic, and direct for any other kind.
+func (k *rabbitCluster) exchangeKind(exchange deployment.Address) string {
+	if kind := cmp.Or(builtInExchanges[exchange.Name], cmp.Or(k.kinds.Find(exchange)...)); kind == "fanout" || kind == "topic" {
+		return kind
+	}
+	return "direct"
 }
 
 // deadRoutes returns the dead letter exchange of a queue, and the routes from there.
@@ -44,30 +66,29 @@ func (k *rabbitCluster) deadRoutes(from *Stream) (exchange deployment.Address, r
 	if !ok {
 		return exchange, nil
 	}
-	routing, set := value("dead-letter-routing-key")
+	key, set := value("dead-letter-routing-key")
 	if !set {
-		routing = from.Names[0]
+		key = from.Names[0]
 	}
 
 	exchange = deployment.Address{Vhost: from.Vhost, Name: name}
-	for _, b := range k.findBindings(exchange, routing) {
-		target, named := deployment.Address{Vhost: cmp.Or(b.Vhost, from.Vhost), Name: b.Queue}, k.queuesNamed[b.Queue]
-		if i := slices.IndexFunc(named, func(s *Stream) bool { return s.address().Matches(target) }); i >= 0 {
-			routes = append(routes, deadRoute{named[i], b.Key})
+	for _, b := range k.findBindings(exchange, key) {
+		if to := cmp.Or(k.targets.Find(deployment.Address{Vhost: cmp.Or(b.Vhost, from.Vhost), Name: b.Queue})...); to != nil {
+			routes = append(routes, deadRoute{to, b.Key})
 		}
 	}
 	return exchange, routes
 }
 
 // findBindings returns the first bindings of an exchange that may take a routing key.
-func (k *rabbitCluster) findBindings(exchange deployment.Address, routing string) (found []deployment.Binding) {
+func (k *rabbitCluster) findBindings(exchange deployment.Address, key string) (found []deployment.Binding) {
 	if exchange.Name == "" {
-		return []deployment.Binding{{Queue: routing}}
+		return []deployment.Binding{{Queue: key}}
 	}
 
-	kind := k.r.Out.Definitions.ExchangeKind(exchange)
-	for _, b := range k.r.Out.Definitions.Bindings {
-		if exchange.Matches(deployment.Address{Vhost: b.Vhost, Name: b.Exchange}) && (kind == "fanout" || kind == "topic" || b.Key == routing) {
+	isDirect := k.exchangeKind(exchange) == "direct"
+	for _, b := range k.bindings.Find(exchange) {
+		if !isDirect || b.Key == key {
 			found = append(found, b)
 		}
 		if len(found) == maxExamples { // they only connect the queues of the scenario
@@ -80,6 +101,10 @@ func (k *rabbitCluster) findBindings(exchange deployment.Address, routing string
 // deadQueues are the queues that others send their dead letters to. Of queues that send them to each other, as a queue
 // and its retry queue do, the one without a TTL gets the producers' messages, or else the first.
 func (k *rabbitCluster) deadQueues() map[deployment.Address]bool {
+	for i := range k.Declared {
+		k.targets.Add(k.Declared[i].address(), &k.Declared[i])
+	}
+
 	type queue = deployment.Address
 	out, next, expires := map[queue]bool{}, map[queue][]queue{}, map[queue]bool{}
 	for i := range k.Declared {
@@ -87,6 +112,7 @@ func (k *rabbitCluster) deadQueues() map[deployment.Address]bool {
 		from := s.address()
 		expires[from] = valueOf(s.Settings, "x-message-ttl")+valueOf(s.Policy, "message-ttl") != ""
 		_, routes := k.deadRoutes(s)
+		s.hasDeadRoute = len(routes) > 0
 		for _, route := range routes {
 			if to := route.to.address(); to != from {
 				out[to], next[from] = true, append(next[from], to)
@@ -142,19 +168,19 @@ func (k *rabbitCluster) deadLetters() {
 
 // exchangeName returns the name of an exchange in the scenario, where it is part of lists.
 func (k *rabbitCluster) exchangeName(exchange deployment.Address) string {
-	name := exchange.Name
-	if name == "" || slices.Contains([]string{"amq.direct", "amq.fanout", "amq.topic"}, name) {
+	if name := cmp.Or(k.renamed.Find(exchange)...); name != "" || exchange.Name == "" {
 		return name
 	}
-	i := slices.IndexFunc(k.exchanges, exchange.Matches)
-	if i < 0 {
-		i, k.exchanges = len(k.exchanges), append(k.exchanges, exchange)
+
+	name, stem := exchange.Name, source.PlainName(strings.TrimPrefix(exchange.Name, "amq."))
+	fits := stem == name || builtInExchanges[name] != ""
+	isTaken := func(x deployment.Exchange) bool { return x.Name == name }
+	for n := len(k.exchanges) + 1; !fits || slices.ContainsFunc(k.exchanges, isTaken); n++ {
+		name, fits = cmp.Or(stem, "exchange")+"-"+strconv.Itoa(n), true
 	}
 
-	isTaken := slices.ContainsFunc(k.exchanges[:i], func(other deployment.Address) bool { return other.Name == name })
-	if fit := source.PlainName(strings.TrimPrefix(name, "amq.")); fit != name || isTaken {
-		return cmp.Or(fit, "exchange") + "-" + strconv.Itoa(i+1)
-	}
+	k.renamed.Add(exchange, name)
+	k.exchanges = append(k.exchanges, deployment.Exchange{Address: deployment.Address{Name: name}, Kind: k.exchangeKind(exchange)})
 	return name
 }
 
@@ -172,12 +198,10 @@ func (k *rabbitCluster) declareExchanges() {
 	}
 
 	var declared []string
-	for _, exchange := range k.exchanges {
-		kind := k.r.Out.Definitions.ExchangeKind(exchange)
-		if kind != "fanout" && kind != "topic" {
-			kind = "direct"
+	for _, x := range k.exchanges {
+		if builtInExchanges[x.Name] == "" {
+			declared = append(declared, x.Name+":"+x.Kind)
 		}
-		declared = append(declared, k.exchangeName(exchange)+":"+kind)
 	}
 	if len(declared) > 0 {
 		k.key("exchanges", "["+strings.Join(declared, ", ")+"]", k.r.Out.Definitions.At, result.Text{})
@@ -216,19 +240,19 @@ func (k *rabbitCluster) deadQueue(declared *Stream) string {
 }
 
 // bind binds the queue of a stream to an exchange.
-func (k *rabbitCluster) bind(stream, exchange, routing string) {
+func (k *rabbitCluster) bind(stream, exchange, key string) {
 	for i := range k.Streams {
 		s := &k.Streams[i]
 		if s.Name != stream {
 			continue
 		}
 		one := exchange
-		if routing != "" {
-			one += ":" + routing
+		if key != "" {
+			one += ":" + key
 		}
 		for j := range s.Settings {
 			if v := &s.Settings[j]; v.Name == "bindings" {
-				if !strings.Contains(v.Value, one) {
+				if !slices.Contains(strings.Split(strings.Trim(v.Value, "[]"), ", "), one) {
 					v.Value = strings.TrimSuffix(v.Value, "]") + ", " + one + "]"
 				}
 				return

@@ -17,7 +17,7 @@ func showDeadLetters(c *Cluster) (shown []string) {
 	return shown
 }
 
-func TestDeadLettersStayInTheirVirtualHost(t *testing.T) {
+func TestDeadLettersFollowTheBindingsOfTheirVirtualHost(t *testing.T) {
 	for name, c := range map[string]struct {
 		definitions, exchanges string
 		want                   []string
@@ -40,6 +40,30 @@ func TestDeadLettersStayInTheirVirtualHost(t *testing.T) {
 				{"vhost": "b", "source": "x", "destination": "dead", "destination_type": "queue", "routing_key": "#"}]}`,
 			"[x:fanout, x-2:topic]",
 			[]string{"a/in dead=false to=x from=", "b/in dead=false to=x-2 from=", "a/dead dead=true to= from=[x]", "b/dead dead=true to= from=[x-2:#]"}},
+		"a new name that is taken": {`{
+			"queues": [{"vhost": "a", "name": "p", "arguments": {"x-dead-letter-exchange": "x"}},
+				{"vhost": "b", "name": "q", "arguments": {"x-dead-letter-exchange": "x", "x-max-length": 5}},
+				{"vhost": "b", "name": "r", "arguments": {"x-dead-letter-exchange": "x-2"}}]}`,
+			"[x:direct, x-2:direct, x-2-3:direct]", []string{"a/p dead=false to=x from=", "b/q dead=false to=x-2 from=", "b/r dead=false to=x-2-3 from="}},
+		"a built-in exchange in two hosts": {`{
+			"queues": [{"vhost": "a", "name": "in", "arguments": {"x-dead-letter-exchange": "amq.fanout"}}, {"vhost": "a", "name": "dead"},
+				{"vhost": "b", "name": "in", "arguments": {"x-dead-letter-exchange": "amq.fanout", "x-max-length": 5}}, {"vhost": "b", "name": "dead"}],
+			"bindings": [{"vhost": "a", "source": "amq.fanout", "destination": "dead", "destination_type": "queue"},
+				{"vhost": "b", "source": "amq.fanout", "destination": "dead", "destination_type": "queue"}]}`,
+			"[fanout-2:fanout]", []string{
+				"a/in dead=false to=amq.fanout from=", "b/in dead=false to=fanout-2 from=", "a/dead dead=true to= from=[amq.fanout]", "b/dead dead=true to= from=[fanout-2]",
+			}},
+		"alike queues of which only the second has a route": {`{
+			"queues": [{"vhost": "a", "name": "in", "arguments": {"x-dead-letter-exchange": "x"}},
+				{"vhost": "b", "name": "in", "arguments": {"x-dead-letter-exchange": "x"}}, {"vhost": "b", "name": "dead"}],
+			"bindings": [{"vhost": "b", "source": "x", "destination": "dead", "destination_type": "queue", "routing_key": "in"}]}`,
+			"[x:direct, x-2:direct]", []string{"a/in dead=false to=x-2 from=", "b/in dead=false to=x from=", "b/dead dead=true to= from=[x:in]"}},
+		"a key that begins another": {`{
+			"queues": [{"name": "in.eu", "arguments": {"x-dead-letter-exchange": "x"}},
+				{"name": "in", "arguments": {"x-dead-letter-exchange": "x", "x-max-length": 5}}, {"name": "dead"}],
+			"bindings": [{"source": "x", "destination": "dead", "destination_type": "queue", "routing_key": "in.eu"},
+				{"source": "x", "destination": "dead", "destination_type": "queue", "routing_key": "in"}]}`,
+			"[x:direct]", []string{"/in.eu dead=false to=x from=", "/in dead=false to=x from=", "/dead dead=true to= from=[x:in.eu, x:in]"}},
 		"queues whose host the files leave out": {`{
 			"exchanges": [{"vhost": "a", "name": "x", "type": "fanout"}],
 			"queues": [{"name": "in", "arguments": {"x-dead-letter-exchange": "x"}}, {"name": "dead"}],

@@ -45,7 +45,7 @@ func (c *Cluster) examplesOf(declared []Stream) (examples []Stream) {
 
 // signature is equal for the topics or queues for which one example stands.
 func (s *Stream) signature() string {
-	text := strconv.Itoa(s.fewestReplicas())
+	text := fmt.Sprint(s.fewestReplicas(), s.hasDeadRoute)
 	for _, v := range slices.Concat(s.Settings, s.Policy) {
 		if v.Name != "x-dead-letter-routing-key" && v.Name != "bindings" {
 			text += "\n" + v.Name + "=" + v.Value

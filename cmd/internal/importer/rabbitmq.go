@@ -31,9 +31,8 @@ type rabbitCluster struct {
 	all    source.Items
 	memory int64
 
-	relativeLimit Place                // of a disk_free_limit that is a multiple of the memory
-	exchanges     []deployment.Address // that the scenario declares, as the files name them
-	queuesNamed   map[string][]*Stream // the entries of Declared
+	relativeLimit Place // of a disk_free_limit that is a multiple of the memory
+	routing
 }
 
 // rabbitmq makes an entry of the machines of a cluster, and of the definitions.
@@ -480,6 +479,7 @@ func (k *rabbitCluster) queues() {
 				"RabbitMQ rejects the policy, because exactly and nodes need ha-params and all takes none; it is simulated as if it applied")
 		}
 	}
+	k.indexExchanges()
 	if len(b.Queues) == 0 {
 		k.unnamed()
 		k.declareExchanges()
@@ -493,7 +493,6 @@ func (k *rabbitCluster) queues() {
 	for _, q := range b.Queues {
 		k.Declared = append(k.Declared, k.stream(q, cmp.Or(q.Kind, b.DefaultTypes[q.Vhost], usual)))
 	}
-	k.indexQueues()
 	k.deadLettered = k.deadQueues()
 	k.setExamples(k.examplesOf(slices.DeleteFunc(slices.Clone(k.Declared), func(s Stream) bool { return k.getsDeadLetters(&s) })))
 	if !slices.ContainsFunc(k.Declared, func(s Stream) bool { return !s.Temporary() }) {

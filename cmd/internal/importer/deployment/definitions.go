@@ -55,14 +55,6 @@ type Policy struct {
 	At                            source.Place
 }
 
-// Address identifies a queue or an exchange, whose name is unique only in its virtual host.
-type Address struct{ Vhost, Name string }
-
-// Matches reports whether two addresses can mean the same. A virtual host that the files leave out can be any.
-func (a Address) Matches(other Address) bool {
-	return a.Name == other.Name && (a.Vhost == other.Vhost || a.Vhost == "" || other.Vhost == "")
-}
-
 // Exchange is an exchange as the files declare it.
 type Exchange struct {
 	Address
@@ -83,16 +75,6 @@ func (b *Definitions) SetDefaultType(vhost, kind string) {
 // SetExchange records the type of an exchange.
 func (b *Definitions) SetExchange(vhost, name, kind string) {
 	b.Exchanges = append(b.Exchanges, Exchange{Address{vhost, name}, kind})
-}
-
-// ExchangeKind returns the type with which an exchange was last declared, or "" if it was not.
-func (b *Definitions) ExchangeKind(exchange Address) string {
-	for _, x := range slices.Backward(b.Exchanges) {
-		if x.Matches(exchange) {
-			return x.Kind
-		}
-	}
-	return ""
 }
 
 // Of returns the queues and policies of one of several clusters.
