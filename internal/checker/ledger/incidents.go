@@ -323,7 +323,9 @@ func (l *Ledger) quietAfter(in *incident) sim.Time {
 		if s.open || s.after-s.to < s.lane.limit {
 			return 0
 		}
-		if hasMovedOn := s.lane.nextDue(s.to) < in.To; !hasMovedOn { // else its messages go elsewhere, and test nothing here
+		if sendsElsewhere := s.lane.nextDue(s.to) < in.To && s.after > in.To; sendsElsewhere {
+			next = min(next, s.after) // only its return to the partition tests that
+		} else {
 			next = min(next, s.lane.nextDue(in.To))
 		}
 	}
