@@ -255,8 +255,13 @@ func (o *observation) findStoppedProducers() (harms []string) {
 
 		failed := slices.DeleteFunc(sends, func(w wait) bool { return w.from <= lastAck })
 		n := len(failed)
-		keptFailing := n > 1 && failed[n-1].from-failed[0].from > 2*limit
-		if keptFailing && !o.history.writes.isWithinEndedStop(failed[0].from, failed[n-1].to) {
+		if n < 2 || failed[n-1].from-failed[0].from <= 2*limit {
+			continue
+		}
+
+		nextDue := 2*failed[n-1].from - failed[n-2].from
+		hadNoMoreToSend := nextDue >= time.Duration(o.Window[1].Nanoseconds())
+		if !hadNoMoreToSend || !o.history.writes.isWithinEndedStop(failed[0].from, failed[n-1].to) {
 			harms = append(harms, producer+" never wrote again")
 		}
 	}
