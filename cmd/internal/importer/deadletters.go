@@ -106,7 +106,8 @@ func (k *rabbitCluster) deadQueues() map[deployment.Address]bool {
 	}
 
 	type queue = deployment.Address
-	out, next, expires := map[queue]bool{}, map[queue][]queue{}, map[queue]bool{}
+	out, expires := map[queue]bool{}, map[queue]bool{}
+	next := map[queue][]queue{}
 	for i := range k.Declared {
 		s := &k.Declared[i]
 		from := s.address()

@@ -51,7 +51,8 @@ func TestDeadLettersFollowTheBindingsOfTheirVirtualHost(t *testing.T) {
 			"bindings": [{"vhost": "a", "source": "amq.fanout", "destination": "dead", "destination_type": "queue"},
 				{"vhost": "b", "source": "amq.fanout", "destination": "dead", "destination_type": "queue"}]}`,
 			"[fanout-2:fanout]", []string{
-				"a/in dead=false to=amq.fanout from=", "b/in dead=false to=fanout-2 from=", "a/dead dead=true to= from=[amq.fanout]", "b/dead dead=true to= from=[fanout-2]",
+				"a/in dead=false to=amq.fanout from=", "b/in dead=false to=fanout-2 from=",
+				"a/dead dead=true to= from=[amq.fanout]", "b/dead dead=true to= from=[fanout-2]",
 			}},
 		"alike queues of which only the second has a route": {`{
 			"queues": [{"vhost": "a", "name": "in", "arguments": {"x-dead-letter-exchange": "x"}},
