@@ -9,6 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	objections "github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/result"
@@ -360,6 +361,20 @@ func TestMergeJoinsOverlapsWithOneCause(t *testing.T) {
 	other := down("t0-0", 21, "no-leader")
 	other.Reasons[0].Text.En = "of another broker"
 	require.Len(t, Merge([]result.Incident{other, down("t0-1", 25, "no-leader")}), 2)
+}
+
+func TestMergeGivesNoIncidentTheLengthOfAStrayOne(t *testing.T) {
+	down := func(partition string, from, to, messages int64) result.Incident {
+		return result.Incident{Side: result.ReadSide, Kind: result.Down, From: result.Int(from), To: result.Int(to), Messages: messages,
+			Partitions: []string{partition}, PartitionsOf: 4, Reasons: []result.Reason{{Blocker: "no-leader"}}}
+	}
+	for name, list := range map[string][]result.Incident{
+		"overlap": {down("t0-0", 10, 30, 5), down("t0-1", 10, 27, 50)},
+		"repeats": {down("t0-0", 10, 30, 5), down("t0-0", 40, 57, 50), down("t0-0", 60, 77, 50)},
+	} {
+		r := &result.Result{Ledger: &result.Ledger{}, Incidents: Merge(list)}
+		require.Equal(t, result.Int(17), objections.FindLongest(r, result.ReadSide, result.Down).Length(), name)
+	}
 }
 
 // The longest occurrence gives the times, so it must not take on partitions that worked during it.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/interval"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
+	objections "github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -87,7 +88,7 @@ func foldRepeats(distinct []*result.Incident) (out []*result.Incident) {
 			return (same || len(longest.ByPartition)*len(in.ByPartition) > 0) &&
 				(main.Host == other.Host || sameReason(main, other)) &&
 				in.Length() >= longest.Length()/largePart && !in.Open && (in.To <= longest.From+skew || in.From >= longest.To-skew) &&
-				includes(longest.Partitions, in.Partitions)
+				includes(longest.Partitions, in.Partitions) && !inflates(longest, in)
 		}
 		if again := slices.DeleteFunc(slices.Clone(rest), not(repeats)); len(again)+1 >= minRepeats {
 			rest = slices.DeleteFunc(rest, repeats)
@@ -112,6 +113,9 @@ func covers(long, short *result.Incident) bool {
 	if short.Open && !long.Open {
 		return false // it would be said to have ended, and the run would lose its problem
 	}
+	if inflates(long, short) {
+		return false
+	}
 	if short.Side == result.WriteSide && short.Kind == result.Down && !includes(long.Partitions, short.Partitions) && !includes(short.Clients, long.Clients) {
 		return false // together they would name producers on partitions on which those were not down
 	}
@@ -133,6 +137,12 @@ func covers(long, short *result.Incident) bool {
 	}
 	return len(long.ByPartition)+len(short.ByPartition) == 0 && sameReason(MainReason(long), MainReason(short)) &&
 		!slices.ContainsFunc(short.Reasons, differs)
+}
+
+// inflates reports whether joining would give an incident that counts in the figures the length of a stray one, which does not.
+// Runs without reasons are not merged, so their figures would be different.
+func inflates(long, short *result.Incident) bool {
+	return objections.IsStray(long) && !objections.IsStray(short)
 }
 
 // repeatsPart reports whether write downtime only has some of the traffic of a longer one of a single producer, which
