@@ -17,9 +17,12 @@ type lawful struct {
 	memory       string // so little that the page cache fills within the warm-up, unless the broker would raise an alarm
 }
 
+// fewOffsets keeps the start-up out of the measurement. On a slow core, taking on the usual 50 partitions lasts for seconds into the load.
+const fewOffsets = `broker: {offsets.topic.num.partitions: 1}`
+
 var lawfulClusters = []lawful{
-	{"kafka acks=all", `kafka: {version: "4.1", topic: {replication.factor: 3}}`, "64MiB"},
-	{"kafka acks=0", `kafka: {version: "4.1", brokers: 1, topic: {replication.factor: 1}, producer: {acks: 0}}`, "64MiB"},
+	{"kafka acks=all", `kafka: {version: "4.1", ` + fewOffsets + `, topic: {replication.factor: 3}}`, "64MiB"},
+	{"kafka acks=0", `kafka: {version: "4.1", brokers: 1, ` + fewOffsets + `, topic: {replication.factor: 1}, producer: {acks: 0}}`, "64MiB"},
 	{"rocketmq async", `rocketmq: {slaves: 0}`, "64MiB"},
 	{"rocketmq sync", `rocketmq: {broker: {brokerRole: SYNC_MASTER, flushDiskType: SYNC_FLUSH}}`, "64MiB"},
 	{"rabbitmq classic", `rabbitmq: {nodes: 1, queue: {x-queue-type: classic}}`, "1GiB"},
