@@ -2,7 +2,9 @@ package runner
 
 import (
 	"fmt"
+	"maps"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -32,11 +34,21 @@ func requireRowsAreReruns(t *testing.T, opt Options, r *result.Result) (rows int
 		require.Len(t, runs, len(r.WithOtherSeeds()), a.Set)
 		require.Equal(t, impact.MeasureWorstSeed(r, r.WithOtherSeeds()), a.Without, a.Set)
 		require.Equal(t, impact.MeasureWorstSeed(r, runs), a.With, a.Set)
-		require.False(t, a.For != "" && impact.AddsLoss(a.Without, a.With), "%v brings a new loss", a.Set)
+		require.False(t, a.For != "" && impact.AddsLoss(a.Without, withoutIntendedSkips(a)), "%v brings a new loss", a.Set)
 		rows++
 	}
 	require.LessOrEqual(t, rows, 3)
 	return rows
+}
+
+// withoutIntendedSkips returns the figures of a row. One that limits the retries of poison messages is meant to skip them, if it says so.
+func withoutIntendedSkips(a result.Advice) result.WorstSeed {
+	limitsRetries := slices.ContainsFunc(a.Set, func(change string) bool { return strings.Contains(change, "error.handler.max.retries=") })
+	if limitsRetries && strings.Contains(a.TradeOff.En, "is skipped") {
+		a.With.Harms = maps.Clone(a.With.Harms)
+		delete(a.With.Harms, "skipped")
+	}
+	return a.With
 }
 
 func TestEachRowHasTheFiguresOfItsChange(t *testing.T) {
