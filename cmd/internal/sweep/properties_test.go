@@ -260,23 +260,23 @@ func (o *observation) findStoppedProducers() (harms []string) {
 		}
 
 		nextDue := 2*failed[n-1].from - failed[n-2].from
-		hadNoMoreToSend := nextDue >= time.Duration(o.Window[1].Nanoseconds())
-		if !hadNoMoreToSend || !o.history.writes.isWithinEndedStop(failed[0].from, failed[n-1].to) {
+		loadEnd := time.Duration(o.Window[1].Nanoseconds())
+		if nextDue < loadEnd || !o.history.writes.isWithinEndedStop(failed[0].from, failed[n-1].to, loadEnd) {
 			harms = append(harms, producer+" never wrote again")
 		}
 	}
 	return harms
 }
 
-// isWithinEndedStop reports whether no client was served during a period, and some client was served after it.
+// isWithinEndedStop reports whether no client was served during a period, and some client was served after it, before the load ended.
 // A producer that seldom sends can have its last send in such a stop. Nothing then shows a fault of its own.
-func (t *traffic) isWithinEndedStop(from, to time.Duration) (hasEnded bool) {
+func (t *traffic) isWithinEndedStop(from, to, loadEnd time.Duration) (hasEnded bool) {
 	for _, waits := range t.waits {
 		for _, w := range waits {
 			if w.served && w.to >= from && w.to <= to {
 				return false
 			}
-			hasEnded = hasEnded || (w.served && w.to > to)
+			hasEnded = hasEnded || (w.served && w.to > to && w.to < loadEnd)
 		}
 	}
 	return hasEnded
