@@ -50,4 +50,7 @@
 //
 // A RocketMQ send that is retried on another broker group counts on its first queue, so the downtime of single queues can be wrong if both
 // groups fail. In a served session, a partition that is down while its consumer works through a backlog is reported as lagging.
+//
+// Incidents that are each too small for the figures can add up to one that counts when Merge joins them. Reruns and other seeds have no
+// reasons and are not merged, so their figures leave it out.
 package ledger

@@ -18,8 +18,8 @@ const skew = result.Number(1_000_000)
 
 // Merge joins incidents that can be told as one: first those that lie within a longer one with the same causes, then
 // those of similar length that hit the partitions of the longest at least three times. A joined incident has the times
-// and the reasons of its longest member, so the headline figures do not change. Incidents without a reason are only
-// joined as repeats.
+// and the reasons of its longest member, so the headline figures change only if stray incidents add up. Incidents without
+// a reason are only joined as repeats.
 func Merge(list []result.Incident) []result.Incident {
 	list = slices.Clone(list)
 	slices.SortStableFunc(list, func(a, b result.Incident) int { return cmp.Compare(b.Length(), a.Length()) })
