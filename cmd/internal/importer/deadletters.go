@@ -11,6 +11,7 @@ import (
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/rabbitmq/tables"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -72,7 +73,10 @@ func (k *rabbitCluster) deadRoutes(from *Stream) (exchange deployment.Address, r
 	}
 
 	exchange = deployment.Address{Vhost: from.Vhost, Name: name}
-	for _, b := range k.findBindings(exchange, key) {
+	for _, b := range k.findBindings(exchange, key, set) {
+		if !set && k.exchangeKind(exchange) != "fanout" {
+			b.Key = from.Name + "-0" // a dead letter keeps its key, which in a scenario is the name of its queue
+		}
 		if to := cmp.Or(k.targets.Find(deployment.Address{Vhost: cmp.Or(b.Vhost, from.Vhost), Name: b.Queue})...); to != nil {
 			routes = append(routes, deadRoute{to, b.Key})
 		}
@@ -80,15 +84,17 @@ func (k *rabbitCluster) deadRoutes(from *Stream) (exchange deployment.Address, r
 	return exchange, routes
 }
 
-// findBindings returns the first bindings of an exchange that may take a routing key.
-func (k *rabbitCluster) findBindings(exchange deployment.Address, key string) (found []deployment.Binding) {
+// findBindings returns the first bindings of an exchange that take a routing key. If the key is a guess, a topic exchange
+// that was declared for dead letters is taken to route them to all its queues.
+func (k *rabbitCluster) findBindings(exchange deployment.Address, key string, isKnown bool) (found []deployment.Binding) {
 	if exchange.Name == "" {
 		return []deployment.Binding{{Queue: key}}
 	}
 
-	isDirect := k.exchangeKind(exchange) == "direct"
+	kind := k.exchangeKind(exchange)
+	takesAny := !isKnown && kind == "topic" && builtInExchanges[exchange.Name] == ""
 	for _, b := range k.bindings.Find(exchange) {
-		if !isDirect || b.Key == key {
+		if takesAny || tables.KeyMatches(kind, b.Key, key) {
 			found = append(found, b)
 		}
 		if len(found) == maxExamples { // they only connect the queues of the scenario

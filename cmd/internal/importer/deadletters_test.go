@@ -39,7 +39,7 @@ func TestDeadLettersFollowTheBindingsOfTheirVirtualHost(t *testing.T) {
 			"bindings": [{"vhost": "a", "source": "x", "destination": "dead", "destination_type": "queue"},
 				{"vhost": "b", "source": "x", "destination": "dead", "destination_type": "queue", "routing_key": "#"}]}`,
 			"[x:fanout, x-2:topic]",
-			[]string{"a/in dead=false to=x from=", "b/in dead=false to=x-2 from=", "a/dead dead=true to= from=[x]", "b/dead dead=true to= from=[x-2:#]"}},
+			[]string{"a/in dead=false to=x from=", "b/in dead=false to=x-2 from=", "a/dead dead=true to= from=[x]", "b/dead dead=true to= from=[x-2:queue-2-0]"}},
 		"a new name that is taken": {`{
 			"queues": [{"vhost": "a", "name": "p", "arguments": {"x-dead-letter-exchange": "x"}},
 				{"vhost": "b", "name": "q", "arguments": {"x-dead-letter-exchange": "x", "x-max-length": 5}},
@@ -58,13 +58,22 @@ func TestDeadLettersFollowTheBindingsOfTheirVirtualHost(t *testing.T) {
 			"queues": [{"vhost": "a", "name": "in", "arguments": {"x-dead-letter-exchange": "x"}},
 				{"vhost": "b", "name": "in", "arguments": {"x-dead-letter-exchange": "x"}}, {"vhost": "b", "name": "dead"}],
 			"bindings": [{"vhost": "b", "source": "x", "destination": "dead", "destination_type": "queue", "routing_key": "in"}]}`,
-			"[x:direct, x-2:direct]", []string{"a/in dead=false to=x-2 from=", "b/in dead=false to=x from=", "b/dead dead=true to= from=[x:in]"}},
+			"[x:direct, x-2:direct]", []string{"a/in dead=false to=x-2 from=", "b/in dead=false to=x from=", "b/dead dead=true to= from=[x:queue-2-0]"}},
 		"a key that begins another": {`{
-			"queues": [{"name": "in.eu", "arguments": {"x-dead-letter-exchange": "x"}},
-				{"name": "in", "arguments": {"x-dead-letter-exchange": "x", "x-max-length": 5}}, {"name": "dead"}],
+			"queues": [{"name": "in.eu", "arguments": {"x-dead-letter-exchange": "x", "x-dead-letter-routing-key": "in.eu"}},
+				{"name": "in", "arguments": {"x-dead-letter-exchange": "x", "x-dead-letter-routing-key": "in", "x-max-length": 5}}, {"name": "dead"}],
 			"bindings": [{"source": "x", "destination": "dead", "destination_type": "queue", "routing_key": "in.eu"},
 				{"source": "x", "destination": "dead", "destination_type": "queue", "routing_key": "in"}]}`,
 			"[x:direct]", []string{"/in.eu dead=false to=x from=", "/in dead=false to=x from=", "/dead dead=true to= from=[x:in.eu, x:in]"}},
+		"a topic exchange that has other traffic": {`{
+			"queues": [{"name": "in", "arguments": {"x-dead-letter-exchange": "amq.topic", "x-dead-letter-routing-key": "dead.in"}},
+				{"name": "own-key", "arguments": {"x-dead-letter-exchange": "amq.topic", "x-max-length": 5}}, {"name": "dead"}, {"name": "work"}],
+			"bindings": [{"source": "amq.topic", "destination": "work", "destination_type": "queue", "routing_key": "sensor.#"},
+				{"source": "amq.topic", "destination": "dead", "destination_type": "queue", "routing_key": "dead.*"}]}`,
+			"", []string{
+				"/in dead=false to=amq.topic from=", "/own-key dead=false to=amq.topic from=",
+				"/work dead=false to= from=", "/dead dead=true to= from=[amq.topic:dead.*]",
+			}},
 		"queues whose host the files leave out": {`{
 			"exchanges": [{"vhost": "a", "name": "x", "type": "fanout"}],
 			"queues": [{"name": "in", "arguments": {"x-dead-letter-exchange": "x"}}, {"name": "dead"}],

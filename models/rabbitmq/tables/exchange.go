@@ -165,12 +165,12 @@ func (b *Binding) takes(kind string, m *wire.Published, headers wire.Table) bool
 	if kind == ExchangeHeaders {
 		return headersMatch(wire.EncodedTable(b.Args), headers)
 	}
-	return matches(kind, b.Key, m.Key) ||
-		(m.Props != nil && slices.ContainsFunc(m.Props.Copies, func(key string) bool { return matches(kind, b.Key, key) }))
+	return KeyMatches(kind, b.Key, m.Key) ||
+		(m.Props != nil && slices.ContainsFunc(m.Props.Copies, func(key string) bool { return KeyMatches(kind, b.Key, key) }))
 }
 
-// matches says whether a binding takes a routing key.
-func matches(kind, pattern, key string) bool {
+// KeyMatches says whether a binding takes a routing key.
+func KeyMatches(kind, pattern, key string) bool {
 	switch kind {
 	case ExchangeFanout:
 		return true
