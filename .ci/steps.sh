@@ -1,37 +1,34 @@
 # shellcheck shell=bash
-# What .ci/run and .ci/nightly share. A script goes on after a failed step, and ends with the outcome and the time of each.
+# What .ci/run and .ci/nightly share. A script stops at the first step that fails, unless it sets keep_going=true.
+# It ends with the outcome and the time of each step.
 cd "$(dirname "${BASH_SOURCE[0]}")/.." || exit
 export CI=true
+keep_going=false
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 # step NAME COMMAND...: runs a program or a function, which ends at its first error.
 step() {
-  local name=$1 began=$SECONDS outcome=ok
+  local name=$1 outcome=ok times=$work/times.$BASHPID TIMEFORMAT='%0R %0U %0S' elapsed user system
   shift
   echo "=== $name"
-  (set -eo pipefail; "$@")
+  # The outer subshell keeps the CPU time of steps in the background out of this one's.
+  (time (set -eo pipefail; "$@" 2>&1)) 2> "$times"
   # shellcheck disable=SC2181 # in a condition, set -e would have no effect
   [ $? = 0 ] || outcome=FAILED
-  printf '%-6s %5d s  %s\n' $outcome $((SECONDS - began)) "$name" >> "$work/steps"
+
+  read -r elapsed user system < <(tail -n 1 "$times")
+  printf '%-6s %5d s %5d CPU s  %s\n' $outcome "$elapsed" $((user + system)) "$name" >> "$work/steps"
+  [ $outcome = ok ] || $keep_going || finish
 }
 
-# in_background FUNCTION: runs the steps of a function on the cores that the next steps leave idle, until await_background.
-in_background() {
-  (renice -n 19 -p $BASHPID > /dev/null; "$1") > "$work/background.log" 2>&1 &
-}
-
-await_background() {
-  wait
-  cat "$work/background.log"
-}
-
-# finish prints the steps, and fails if one of them did.
+# finish prints the steps and ends the script, which fails if one of them did.
 finish() {
-  echo "=== the time of each step; some overlap"
+  echo "=== the time of each step"
   cat "$work/steps"
-  printf '%12d s  in all\n' $SECONDS
+  printf '%12d s %5d CPU s  in all\n' $SECONDS "$(awk '{ sum += $4 } END { print sum }' "$work/steps")"
   ! grep -q '^FAILED' "$work/steps"
+  exit
 }
 
 # install_tools installs Chromium and a font for the pages, and jq, if it can. Debian's JDK and Maven are too old for the fixtures.

@@ -7,7 +7,7 @@ permissions: {contents: read}
 jobs:
   ci:
     runs-on: ubuntu-latest
-    timeout-minutes: 60
+    timeout-minutes: 90  # a run with empty caches on two slow cores; see CONTRIBUTING.md
     steps:
       - uses: actions/checkout@v7
         with: {fetch-depth: 0}  # the linter tells new lines from old ones by the history

@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
@@ -21,10 +22,24 @@ import (
 var comparisonRun oneRun
 
 // runComparison fills comparisonRun. The manual and the web UI show two cases more than the first command.
+// .ci/run has just run that command, and names the file with its result in MQSIM_COMPARISON.
 func runComparison(t *testing.T) {
-	if comparisonRun.file == nil {
-		comparisonRun.print(t, "run", "comparison", "comparison.split", "comparison.traffic")
+	if comparisonRun.file != nil {
+		return
 	}
+
+	var first, further oneRun
+	if path := os.Getenv("MQSIM_COMPARISON"); path != "" {
+		first.file = readResults(t, path)
+		require.Equal(t, mqsim.Engine(), first.file.Engine, "%s is from another source", path)
+	} else {
+		first.print(t, "run", "comparison")
+	}
+	further.print(t, "run", "comparison.split", "comparison.traffic")
+
+	first.file.Scenarios = append(first.file.Scenarios, further.file.Scenarios...)
+	first.file.Results = append(first.file.Results, further.file.Results...)
+	comparisonRun = first
 }
 
 // realCells is what cmd/dev/accuracy/failures publishes of the comparison's real runs.
