@@ -25,7 +25,7 @@ func (r *Resolved) Fill(s Section, to any) {
 			continue
 		}
 		if name := tag.Get("setting"); name != "" {
-			r.fill(f, s, name)
+			fillField(f, r, s, name)
 		}
 		if name := tag.Get("quirk"); name != "" {
 			f.SetBool(r.Quirk(name))
@@ -36,7 +36,8 @@ func (r *Resolved) Fill(s Section, to any) {
 	}
 }
 
-func (r *Resolved) fill(f reflect.Value, s Section, name string) {
+// fillField is no method, because every package that uses a Resolved would then compile the generic types in reflect.Value again.
+func fillField(f reflect.Value, r *Resolved, s Section, name string) {
 	switch {
 	case f.Type() == reflect.TypeFor[sim.Time]():
 		f.SetInt(int64(r.Time(s, name)))

@@ -93,7 +93,7 @@ func (t *Table) Lines(width int) (head []string, rows [][]string) {
 	case t.Rule != "":
 		heights[0]++
 	}
-	lines := strings.Split(t.render(texts, t.blueprint(), tablewriter.WithPadding(tw.PaddingNone)), "\n")
+	lines := strings.Split(render(t, texts, blueprint(t), tablewriter.WithPadding(tw.PaddingNone)), "\n")
 	out := make([][]string, len(all))
 	for i, n := range heights {
 		for _, line := range lines[:n] {
@@ -110,7 +110,7 @@ func (t *Table) titled() bool {
 }
 
 // blueprint is a table without a frame.
-func (t *Table) blueprint() tw.Renderer {
+func blueprint(t *Table) tw.Renderer {
 	rule := tw.Off
 	if t.Rule != "" && t.titled() {
 		rule = tw.On
@@ -138,7 +138,7 @@ func (t *Table) Markdown(w io.Writer) error {
 		}
 		texts = append(texts, line)
 	}
-	_, err := io.WriteString(w, t.render(texts, renderer.NewMarkdown()))
+	_, err := io.WriteString(w, render(t, texts, renderer.NewMarkdown()))
 	return err
 }
 
@@ -147,7 +147,10 @@ var markdownCells = strings.NewReplacer("|", `\|`, "\n", "<br>")
 func markdownCell(s string) string { return markdownCells.Replace(Release(s)) }
 
 // render gives texts to the library as they are: they are broken already, and their case and blanks mean something.
-func (t *Table) render(texts [][]string, how tw.Renderer, options ...tablewriter.Option) string {
+//
+// No method of Table has a type of tablewriter in its signature, because every package that uses a Table would then compile the library's
+// generic types again.
+func render(t *Table, texts [][]string, how tw.Renderer, options ...tablewriter.Option) string {
 	align := make(tw.Alignment, len(t.Columns))
 	for i, c := range t.Columns {
 		align[i] = tw.AlignLeft
