@@ -10,16 +10,14 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"runtime/debug"
-	"slices"
 	"strings"
 
-	"github.com/andybalholm/brotli"
+	"github.com/klauspost/compress/zstd"
 
 	"github.com/mqsim/mqsim"
 	"github.com/mqsim/mqsim/internal/base/i18n"
@@ -42,13 +40,8 @@ const (
 	firstTaskFile = "first-task.json"
 )
 
-// compressionLevel trades time for size. Only tests have none to spare.
-var compressionLevel = best
-
-// storedSeeds is with how many other seeds the stored runs are repeated. Tests have no time for those either.
+// storedSeeds is with how many other seeds the stored runs are repeated. Tests have no time for those.
 var storedSeeds = runner.AffordableSeeds
-
-const best = brotli.BestCompression
 
 // policy allows the page its own files and nothing else; the host may say the same in a header.
 const policy = `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'; style-src 'self'; img-src 'self' data:; connect-src 'self'; base-uri 'none'; form-action 'none'">`
@@ -99,22 +92,23 @@ func Build(ctx context.Context, dir string, say func(result.Text)) error {
 	if err != nil {
 		return err
 	}
-	say(i18n.T("compressing; this takes a minute or two"))
-	small, zipped, err := compressed(ctx, code)
+	small, zipped, err := compress(code)
 	if err != nil {
 		return err
 	}
-	files := map[string][]byte{glueFile: glue, engineFile: code, engineFile + ".br": small, engineFile + ".gz": zipped}
+	files := map[string][]byte{glueFile: glue, engineFile: code, engineFile + ".zst": small, engineFile + ".gz": zipped}
 	if err := pageInto(files); err != nil {
 		return err
 	}
+	say(i18n.T("simulating the lessons"))
 	if err := storeInto(ctx, files, engine); err != nil {
 		return err
 	}
 	if err := writeFolder(dir, files); err != nil {
 		return err
 	}
-	say(i18n.Textf("%s: %d files; the engine is %.1f MB, or %.1f MB with brotli and %.1f MB with gzip", dir, len(files), megabytes(code), megabytes(small), megabytes(zipped)))
+	say(i18n.Textf("%s: %d files; the engine is %.1f MB, or %.1f MB with zstd and %.1f MB with gzip",
+		dir, len(files), megabytes(code), megabytes(small), megabytes(zipped)))
 	return nil
 }
 
@@ -264,25 +258,22 @@ func goTool(ctx context.Context, dir string, env []string, args ...string) (stri
 	return strings.TrimSpace(string(out)), err
 }
 
-// compressed is the module as hosts send it: with brotli, and with gzip where they know no better.
-func compressed(ctx context.Context, code []byte) (small, zipped []byte, err error) {
-	var b, z bytes.Buffer
-	zw, err := gzip.NewWriterLevel(&z, min(compressionLevel, gzip.BestCompression))
+// compress returns the engine in the two encodings that hosts send. Brotli's highest level would make it a sixth smaller than zstd does,
+// in sixty times as long.
+func compress(code []byte) (withZstd, withGzip []byte, err error) {
+	const browserWindow = 8 << 20 // RFC 9659
+	encoder, err := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedBestCompression), zstd.WithWindowSize(browserWindow), zstd.WithSingleSegment(false))
 	if err != nil {
 		return nil, nil, err
 	}
-	for _, w := range []io.WriteCloser{zw, brotli.NewWriterOptions(&b, brotli.WriterOptions{Quality: compressionLevel, LGWin: 24})} {
-		for part := range slices.Chunk(code, 1<<18) { // a signal need not wait for the end
-			if ctx.Err() != nil {
-				return nil, nil, ctx.Err()
-			}
-			if _, err := w.Write(part); err != nil {
-				return nil, nil, err
-			}
-		}
-		if err := w.Close(); err != nil {
-			return nil, nil, err
-		}
+
+	const level = 8 // the highest saves 1 %, in five times as long
+	var zipped bytes.Buffer
+	w, err := gzip.NewWriterLevel(&zipped, level)
+	if err != nil {
+		return nil, nil, err
 	}
-	return b.Bytes(), z.Bytes(), nil
+	_, err = w.Write(code)
+	err = errors.Join(err, w.Close())
+	return encoder.EncodeAll(code, nil), zipped.Bytes(), err
 }

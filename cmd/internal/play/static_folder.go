@@ -23,6 +23,10 @@ func checksumLine(name string, content []byte) string {
 	return fmt.Sprintf("%x  %s", sha256.Sum256(content), name)
 }
 
+func isListed(checksumLines []string, name string) bool {
+	return slices.ContainsFunc(checksumLines, func(line string) bool { return strings.HasSuffix(line, "  "+name) })
+}
+
 // checkFolder refuses a folder that is neither empty nor an earlier site. In a site, it refuses a file that mqsim did not write as it
 // is now, among those that are listed and the further ones. Other files, such as a host's CNAME, do not matter.
 func checkFolder(dir string, further []string) error {
@@ -41,8 +45,7 @@ func checkFolder(dir string, further []string) error {
 	lines := strings.Split(string(list), "\n")
 	for _, entry := range entries {
 		name := entry.Name()
-		isListed := slices.ContainsFunc(lines, func(line string) bool { return strings.HasSuffix(line, "  "+name) })
-		if !isListed && !slices.Contains(further, name) {
+		if !isListed(lines, name) && !slices.Contains(further, name) {
 			continue
 		}
 		path := filepath.Join(dir, name)
@@ -53,13 +56,17 @@ func checkFolder(dir string, further []string) error {
 	return nil
 }
 
-// writeFolder writes the files of a site, and their checksums.
+// writeFolder writes the files of a site and their checksums, in place of an earlier site.
 func writeFolder(dir string, files map[string][]byte) error {
 	names := slices.Sorted(maps.Keys(files))
 	if err := checkFolder(dir, names); err != nil {
 		return err
 	}
 	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return err
+	}
+
+	if err := removeOutdated(dir, names); err != nil {
 		return err
 	}
 
@@ -71,4 +78,25 @@ func writeFolder(dir string, files map[string][]byte) error {
 		list = fmt.Appendln(list, checksumLine(name, files[name]))
 	}
 	return os.WriteFile(filepath.Join(dir, checksumFile), list, 0o644)
+}
+
+// removeOutdated removes the files of an earlier site that the new one lacks. A host would otherwise go on sending a compressed
+// copy of the earlier engine. checkFolder must have found them unchanged.
+func removeOutdated(dir string, current []string) error {
+	list, err := os.ReadFile(filepath.Join(dir, checksumFile))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+
+	lines := strings.Split(string(list), "\n")
+	entries, err := os.ReadDir(dir)
+	for _, entry := range entries {
+		if isListed(lines, entry.Name()) && !slices.Contains(current, entry.Name()) {
+			err = errors.Join(err, os.Remove(filepath.Join(dir, entry.Name())))
+		}
+	}
+	return err
 }

@@ -3,10 +3,14 @@
 package play
 
 import (
+	"bytes"
+	"compress/gzip"
+	"io"
 	"os"
 	"path/filepath"
 	"testing"
 
+	"github.com/klauspost/compress/zstd"
 	"github.com/stretchr/testify/require"
 )
 
@@ -28,4 +32,34 @@ func TestStaticSiteReplacesOnlyItsOwnFiles(t *testing.T) {
 	require.ErrorContains(t, writeFolder("site", site), "about.html is not as mqsim wrote it")
 	write(filepath.Join("site", "index.html"))
 	require.ErrorContains(t, checkFolder("site", nil), "index.html is not as mqsim wrote it")
+}
+
+func TestStaticSiteLeavesNoCopyOfAnEarlierEngine(t *testing.T) {
+	t.Chdir(t.TempDir())
+	require.NoError(t, writeFolder(".", map[string][]byte{engineFile: []byte("old"), engineFile + ".br": []byte("old, compressed")}))
+	require.NoError(t, os.WriteFile("CNAME", []byte("mine"), 0o600))
+
+	require.NoError(t, writeFolder(".", map[string][]byte{engineFile: []byte("new")}))
+	left, err := filepath.Glob("*")
+	require.NoError(t, err)
+	require.ElementsMatch(t, []string{"CNAME", engineFile, checksumFile}, left)
+}
+
+func TestCompressedEnginesOpenInABrowser(t *testing.T) {
+	const browserWindow = 8 << 20
+	code := bytes.Repeat([]byte("engine"), browserWindow/5) // larger than that window
+	withZstd, withGzip, err := compress(code)
+	require.NoError(t, err)
+
+	fromZstd, err := zstd.NewReader(bytes.NewReader(withZstd), zstd.WithDecoderMaxWindow(browserWindow))
+	require.NoError(t, err)
+	defer fromZstd.Close()
+	fromGzip, err := gzip.NewReader(bytes.NewReader(withGzip))
+	require.NoError(t, err)
+
+	for _, r := range []io.Reader{fromZstd, fromGzip} {
+		got, err := io.ReadAll(r)
+		require.NoError(t, err)
+		require.True(t, bytes.Equal(code, got))
+	}
 }

@@ -52,8 +52,8 @@ func staticSite(t *testing.T) map[string][]byte {
 		dir = t.TempDir()
 	}
 	if _, err := os.Stat(filepath.Join(dir, checksumFile)); err != nil {
-		compressionLevel, storedSeeds = 1, 0
-		defer func() { compressionLevel, storedSeeds = best, runner.AffordableSeeds }()
+		storedSeeds = 0
+		defer func() { storedSeeds = runner.AffordableSeeds }()
 		require.NoError(t, Build(t.Context(), dir, func(text result.Text) { t.Log(text.En) }))
 		require.NoError(t, checkFolder(dir, nil), "a build can be repeated")
 	}
@@ -93,8 +93,8 @@ func sendFiles(files map[string][]byte) http.HandlerFunc {
 			http.NotFound(w, r)
 			return
 		}
-		if small, found := files[name+".br"]; found && strings.Contains(r.Header.Get("Accept-Encoding"), "br") {
-			w.Header().Set("Content-Encoding", "br")
+		if small, found := files[name+".zst"]; found && strings.Contains(r.Header.Get("Accept-Encoding"), "zstd") {
+			w.Header().Set("Content-Encoding", "zstd")
 			content = small
 		}
 		w.Header().Set("Content-Type", mime.TypeByExtension(path.Ext(name)))
