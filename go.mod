@@ -3,12 +3,11 @@ module github.com/mqsim/mqsim
 go 1.27.0
 
 require (
-	dario.cat/mergo v1.0.2
+	dario.cat/mergo v1.1.0
 	github.com/KimMachineGun/automemlimit v1.0.2
 	github.com/Masterminds/semver/v3 v3.5.0
-	github.com/andybalholm/brotli v1.4.0
-	github.com/chromedp/cdproto v0.162.8
-	github.com/chromedp/chromedp v0.25.0
+	github.com/chromedp/cdproto v0.162.11
+	github.com/chromedp/chromedp v0.25.3
 	github.com/cockroachdb/datadriven v1.0.3
 	github.com/compose-spec/compose-go/v2 v2.18.0
 	github.com/dlclark/regexp2/v2 v2.21.0
@@ -16,7 +15,7 @@ require (
 	github.com/gofrs/flock v0.13.2
 	github.com/hashicorp/hcl/v2 v2.25.0
 	github.com/hbollon/go-edlib v1.8.0
-	github.com/huandu/xstrings v1.8.2
+	github.com/huandu/xstrings v1.8.3
 	github.com/klauspost/compress v1.21.1
 	github.com/leonelquinteros/gotext v1.8.0
 	github.com/magiconair/properties v1.19.0
