@@ -109,3 +109,27 @@ func TestEveryNodeOfALargeClusterGetsItsMirrors(t *testing.T) {
 	defer x.release()
 	require.Empty(t, x.notReady.En+x.stuck.En)
 }
+
+// Messages that fail wait in a queue with a TTL, and then return. That queue needs one timer, however long it goes on.
+func TestExpiringMessagesTakeNoMoreEventsAsARunGoesOn(t *testing.T) {
+	countEvents := func(seconds int) uint64 {
+		sc := inline(t, fmt.Sprintf(`name: retries
+duration: %ds
+drain: {quiet: 1s, limit: 1s}
+systems: {rabbitmq: {version: "3.12", nodes: 1}}
+streams:
+  - name: pay
+    queue: {x-dead-letter-exchange: "", x-dead-letter-routing-key: retry-0, x-max-length: 1000}
+    producers: [{rate: 20}]
+    consumers: [{poison: 30%%, requeue: false, process: 20ms, prefetch: 10}]
+  - {name: retry, queue: {x-message-ttl: 10000, x-dead-letter-exchange: "", x-dead-letter-routing-key: pay-0}}
+`, seconds))[0]
+		x, err := execute(sc, sc.Systems[0], 1, "", nil)
+		require.NoError(t, err)
+		defer x.release()
+		return x.w.K.Events()
+	}
+
+	// The consumer is saturated after a minute, so that twice the time is about twice the work.
+	require.Less(t, countEvents(400), 3*countEvents(200))
+}

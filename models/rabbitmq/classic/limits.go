@@ -134,7 +134,9 @@ type headExpired struct{}
 
 // ttlTimer: the head of a queue may have expired.
 func (q *Master) ttlTimer() {
-	if q.ended {
+	// dropExpired arms the next timer itself if it runs just when this one is due. Arming another would double the timers.
+	isReplaced := q.ttlAt > q.n.P.Now()
+	if q.ended || isReplaced {
 		return
 	}
 	q.ttlAt = 0
