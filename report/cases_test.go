@@ -49,23 +49,48 @@ type explanationCase struct {
 }
 
 func TestExplanations(t *testing.T) {
+	cases := readCases(t)
+	chosen := chooseCases(cases)
+
+	for _, c := range cases {
+		t.Run(strings.TrimSuffix(filepath.Base(c.path), ".yaml"), func(t *testing.T) {
+			require.False(t, len(c.Race) > 0 && c.Rest["seed"] != nil && !c.Golden, "a case with a race finds its own seed")
+			testflag.OneIn(t, 8)
+			t.Parallel()
+
+			sc := c.load(t)
+			c.checkClaims(t, sc)
+			if !chosen[c] {
+				testflag.Campaign(t)
+			}
+			c.check(t, sc)
+		})
+	}
+}
+
+func readCases(t *testing.T) (cases []*explanationCase) {
 	files, err := filepath.Glob("testdata/cases/*.yaml")
 	require.NoError(t, err)
 	require.NotEmpty(t, files)
 
 	for _, path := range files {
-		t.Run(strings.TrimSuffix(filepath.Base(path), ".yaml"), func(t *testing.T) {
-			data, err := os.ReadFile(path)
-			require.NoError(t, err)
-			c := parseCase(t, data)
-			c.path = path
-			require.False(t, len(c.Race) > 0 && c.Rest["seed"] != nil && !c.Golden, "a case with a race finds its own seed")
+		data, err := os.ReadFile(path)
+		require.NoError(t, err)
+		cases = append(cases, parseCase(t, path, data))
+	}
+	return cases
+}
 
-			testflag.OneIn(t, 4)
-			t.Parallel()
-
-			c.check(t, c.load(t))
-		})
+// checkClaims finds, without a run, the claims that name a rule which is gone, and the prohibitions of a sentence which is gone.
+func (c *explanationCase) checkClaims(t *testing.T, sc *scenarios.Scenario) {
+	words := claims.NewVocabulary(sc, nil)
+	for _, claim := range slices.Concat(c.Must, c.Verbose, c.Race, c.MustNot) {
+		assert.NoError(t, words.Check(claim))
+	}
+	for _, claim := range c.MustNot {
+		if phrases := slices.Concat(claim["text"], claim["until"]); len(phrases) > 0 {
+			assert.NoError(t, words.CheckProhibition(claims.Claim{"text": phrases}))
+		}
 	}
 }
 
@@ -160,15 +185,15 @@ func (c *explanationCase) lacksHarm(t *testing.T, sc *scenarios.Scenario, system
 // views has the options that render each value of x-view. The view "result" is not rendered.
 var views = map[string]Options{"timeline": {Timeline: true}, "report": {}, "verbose": {Verbose: true}, "result": {}}
 
-func parseCase(t *testing.T, data []byte) *explanationCase {
-	c := &explanationCase{View: "timeline", data: data}
-	require.NoError(t, yaml.Unmarshal(data, c))
-	require.NotEmpty(t, c.Must, "a case without x-must passes on an empty result")
-	require.Contains(t, views, c.View)
+func parseCase(t *testing.T, path string, data []byte) *explanationCase {
+	c := &explanationCase{View: "timeline", path: path, data: data}
+	require.NoError(t, yaml.Unmarshal(data, c), path)
+	require.NotEmpty(t, c.Must, "%s: a case without x-must passes on an empty result", path)
+	require.Contains(t, views, c.View, path)
 
 	// The scenario language ignores these keys, so a misspelt one would check nothing.
 	for key := range c.Rest {
-		require.False(t, strings.HasPrefix(key, "x-"), "unknown key %s", key)
+		require.False(t, strings.HasPrefix(key, "x-"), "%s: unknown key %s", path, key)
 	}
 	return c
 }

@@ -30,7 +30,7 @@ x-must-not: [{event: impaired, text: [without delay, wait up to]}]`},
 		{"unclean-election", "kafka-unclean", `{x-view: report, x-must: [{harm: lost, rule: [harm.absent-heir, harm.was-down]}]}`},
 	} {
 		t.Run(row.scenario, func(t *testing.T) {
-			c := parseCase(t, []byte(row.claims))
+			c := parseCase(t, row.scenario, []byte(row.claims))
 			e, _, ok := scenarios.Find(row.scenario)
 			require.True(t, ok)
 			sc, problems := e.Load()

@@ -3,6 +3,7 @@ package runner
 import (
 	"fmt"
 	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -10,7 +11,9 @@ import (
 
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
+	"gopkg.in/yaml.v3"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/internal/testutil/claims"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
@@ -27,6 +30,7 @@ func TestEveryRuleIsProduced(t *testing.T) {
 	for _, id := range []string{"client.never-returned", "kafka.not-at-leader", "rabbitmq.no-connection", "rabbitmq.not-publishing"} {
 		listed[blocker.Lookup(id)] = true // it needs external clients; mqsimtest or serve produces it
 	}
+	claimed := readClaimedRules(t)
 	for line := range strings.Lines(string(index)) {
 		fields := strings.Fields(line)
 		if len(fields) == 0 || fields[0] == "#" {
@@ -40,7 +44,13 @@ func TestEveryRuleIsProduced(t *testing.T) {
 			listed[blocker.Lookup(id)] = true
 		}
 		t.Run(ids[0], func(t *testing.T) {
-			testflag.OneIn(t, 8)
+			if sliceutil.ContainsAll(claimed, ids) {
+				testflag.Campaign(t)
+			}
+			if strings.HasSuffix(system, "*") { // it may take many seeds
+				testflag.Long(t)
+			}
+			testflag.OneIn(t, 16)
 			t.Parallel()
 			require.Subset(t, collectRules(t, "../"+file, system, ids), ids, file)
 		})
@@ -48,6 +58,25 @@ func TestEveryRuleIsProduced(t *testing.T) {
 	for _, rule := range blocker.Rules() {
 		assert.True(t, listed[rule], "name a scenario that produces %s in testdata/rules.txt, or delete the rule", rule.ID)
 	}
+}
+
+// readClaimedRules returns the rules that a case of report.TestExplanations requires. That test simulates a case for each.
+func readClaimedRules(t *testing.T) (ids []string) {
+	files, err := filepath.Glob("../report/testdata/cases/*.yaml")
+	require.NoError(t, err)
+
+	for _, file := range files {
+		data, err := os.ReadFile(file)
+		require.NoError(t, err)
+		var c struct {
+			Must []claims.Claim `yaml:"x-must"`
+		}
+		require.NoError(t, yaml.Unmarshal(data, &c), file)
+		for _, claim := range c.Must {
+			ids = append(ids, claim["rule"]...)
+		}
+	}
+	return ids
 }
 
 // collectRules returns the rules that a system of a scenario produces. A star, as in kafka*, says that the wanted ones need a
