@@ -39,7 +39,7 @@ func estimatesOf(t *testing.T, text string) map[string]Estimate {
 // depends on the machine, and is only logged.
 func TestEstimateIsHonest(t *testing.T) {
 	testflag.Long(t)
-	for _, size := range []string{"200B", "4KiB"} {
+	for _, size := range []string{"4KiB", "200B"}[:testflag.Size(1, 2)] {
 		sc := inline(t, strings.Replace(estimated, "1KiB", size, 1))[0]
 		for _, sys := range sc.Systems {
 			e, got := EstimateOf(sc, sys), measureCost(t, sc, sys)

@@ -112,7 +112,7 @@ func TestOneFlawAmongThousandsIsFound(t *testing.T) {
 		t.Run(f.about, func(t *testing.T) {
 			var p *plan
 			for seed := range uint64(testflag.Size(1, 2)) {
-				p = read(t, version4, f.among(rand.New(rand.NewPCG(seed, uint64(i))), 5000)...)
+				p = read(t, version4, f.among(rand.New(rand.NewPCG(seed, uint64(i))), testflag.Size(500, 5000))...)
 				require.Empty(t, p.reading().Unread)
 				require.True(t, slices.ContainsFunc(p.kinds, func(k kind) bool { return k.name == f.name }), seed)
 			}

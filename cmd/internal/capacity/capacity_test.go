@@ -192,7 +192,8 @@ func TestCatchUpIsBacklogOverSpareBandwidth(t *testing.T) {
 func TestSlavesThatCopyInRoundsKeepUp(t *testing.T) {
 	testflag.Long(t)
 	sc := scenario(t, rocketmq+", brokerGroups: 3", "workload.messageSize=1kB")
-	for rate := 25e3; rate <= 300e3; rate += 25e3 {
+	step := float64(testflag.Size(125e3, 25e3))
+	for rate := 25e3; rate <= 300e3; rate += step {
 		m, err := runner.Probe{Scenario: sc, System: sc.Systems[0], Rate: rate}.Run(t.Context())
 		require.NoError(t, err)
 		assert.LessOrEqual(t, m.Unreplicated, runner.Tolerance*rate, "at %v/s, the slaves fall behind", rate)

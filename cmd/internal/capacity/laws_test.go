@@ -3,6 +3,7 @@ package capacity
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -48,10 +49,16 @@ func findRate(t *testing.T, sc *scenarios.Scenario) float64 {
 // change of the cluster moves its batches. The laws of the comparison allow the same tenth.
 const lawNoise = 1.1
 
+// cheapLawSeeds draw a cluster of each broker whose rate is low, and so takes few messages to measure.
+var cheapLawSeeds = []int{1, 4, 5}
+
 func TestRandomClustersObeyTheLaws(t *testing.T) {
 	testflag.Long(t)
-	for seed := range testflag.Size(len(lawSystems), 42) {
+	for seed := range 6 * len(lawSystems) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
+			if !slices.Contains(cheapLawSeeds, seed) {
+				testflag.Campaign(t)
+			}
 			t.Parallel()
 			rnd, setup := rand.New(rand.NewPCG(uint64(seed), 0)), lawSystems[seed%len(lawSystems)]
 			cores := oneOf(rnd, 1, 2, 4, 8)
@@ -86,7 +93,7 @@ func TestRandomClustersObeyTheLaws(t *testing.T) {
 }
 
 func TestAHigherCPULimitDoesNotLowerTheThroughput(t *testing.T) {
-	testflag.Long(t)
+	testflag.Campaign(t)
 	for _, c := range []struct {
 		system, less, more string
 		load               []string

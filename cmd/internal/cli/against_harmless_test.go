@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/testutil/filetree"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 // This file has changes that compare --against once took for worse than they are.
@@ -52,6 +53,7 @@ func TestAnOperatorsFilesDoNotBlockItsCluster(t *testing.T) {
 }
 
 func TestABrokenTemplateIsTheOnlyProblem(t *testing.T) {
+	testflag.Campaign(t)
 	start := files{"Chart.yaml": "name: shop\nversion: 1.0.0\n", "values.yaml": "a: 1\n",
 		"templates/pool.yaml": strimziPool, "templates/kafka.yaml": strimziKafka}.
 		Replacing("requests: {cpu: 200m}", "limits: {cpu: 30m}")
@@ -63,6 +65,7 @@ func TestABrokenTemplateIsTheOnlyProblem(t *testing.T) {
 }
 
 func TestABrokenTemplateIsNoRemovedCluster(t *testing.T) {
+	testflag.Long(t)
 	start := files{"c/Chart.yaml": "name: bus\nversion: 1.0.0\n", "c/values.yaml": "a: 1\n", "c/templates/r.yaml": rabbitCluster}
 	for _, others := range []files{nil, {"compose.yml": withVolume}} {
 		t.Chdir(filetree.NewRepository(t, start.Adding(others)))

@@ -29,6 +29,7 @@ systems: {kafka: {version: "4.1", brokers: 1, topic: {replication.factor: 1}}}
 )
 
 func TestFewerCPUsFailUntilTheyAreAccepted(t *testing.T) {
+	testflag.Long(t)
 	t.Chdir(filetree.NewRepository(t, files{"compose.yml": slowNode}))
 	files{"compose.yml": slowNode}.Replacing("0.02", "0.01").Write(t, ".")
 
@@ -57,6 +58,7 @@ func TestFewerCPUsFailUntilTheyAreAccepted(t *testing.T) {
 }
 
 func TestClustersOfOneNameHaveTheirOwnRates(t *testing.T) {
+	testflag.Long(t)
 	start := files{"k.yaml": strings.Replace(rabbitCluster, "bus", "shop", 1) + "---\n" + strimziShop}.
 		Replacing("requests: {cpu: 200m}", "limits: {cpu: 30m}")
 	t.Chdir(filetree.NewRepository(t, start))
@@ -89,6 +91,7 @@ func TestHardwareThatCannotBeJudgedIsNamed(t *testing.T) {
 }
 
 func TestALoadThatIsNoLongerCarriedAlwaysFails(t *testing.T) {
+	testflag.Long(t)
 	t.Chdir(filetree.NewRepository(t, files{"pay.yaml": slowDisks, compare.DefaultAcceptFile: "pay workload.producerRate=150\npay disk.bandwidth=500kB\n"}))
 	files{"pay.yaml": slowDisks}.Replacing("1MB", "500kB").Write(t, ".")
 	requireGate(t, "HEAD .", codeOK, `accepted: pay kafka: the sustainable throughput falls by [45]\d %`)
@@ -129,7 +132,7 @@ func TestAFixCostsOnlyItsOwnFall(t *testing.T) {
 
 // The thresholds are those of examples/ci/github.yml. Another seed stands for any edit that only shifts the events.
 func TestAHarmlessEditRaisesNoAlertInTheHistory(t *testing.T) {
-	testflag.Long(t)
+	testflag.Campaign(t)
 	const scenario = "name: pay\nseed: 1\nduration: 30s\ndisk: {bandwidth: 1MB}\nworkload: {partitionsPerTopic: 6, producerRate: 10, messageSize: 10kB}\n" +
 		"systems: {kafka: {version: '4.1', producer: {acks: 1, linger.ms: 5}}}\nfaults: [{at: 5s, duration: 15s, action: power-loss, selector: primary}]\n"
 	t.Chdir(filetree.NewRepository(t, nil))

@@ -74,6 +74,7 @@ func TestTheFileOfAnEnvironment(t *testing.T) {
 		"a profile of two clusters":   {withProfile.Adding(files{"dev/compose.yml": withVolume}), "correlated", "none", "has changed"},
 	} {
 		t.Run(name, func(t *testing.T) {
+			testflag.OneIn(t, 4)
 			t.Chdir(filetree.NewRepository(t, c.start))
 			edited := c.start.Replacing(c.old, c.text)
 			require.NotEqual(t, c.start, edited)
@@ -105,6 +106,9 @@ func TestFollowingTheVerdictJudgesTheFile(t *testing.T) {
 		". --profile prod":            {withProfile, "correlated", "none", `confirms`},
 	} {
 		t.Run(args, func(t *testing.T) {
+			if strings.HasPrefix(args, "main.tf") { // no file limits its CPUs, so its rates take long to measure
+				testflag.Campaign(t)
+			}
 			c.start = c.start.Replacing("hostname: mq\n", "hostname: mq\n    cpus: 0.02\n")
 			t.Chdir(filetree.NewRepository(t, c.start))
 			c.start.Replacing(c.old, c.text).Write(t, ".")

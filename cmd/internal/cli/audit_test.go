@@ -18,7 +18,6 @@ import (
 
 // The manual's commands for a running cluster find what was wrong with real clusters, and leave nothing unread.
 func TestRecipesForRunningClusters(t *testing.T) {
-	testflag.Long(t)
 	manual, err := os.ReadFile(repo.Path("docs/reference/audit.md"))
 	require.NoError(t, err)
 	archive, err := txtar.ParseFile("testdata/running.txtar")
@@ -27,18 +26,29 @@ func TestRecipesForRunningClusters(t *testing.T) {
 	require.NoError(t, err)
 	dir := t.TempDir()
 	require.NoError(t, os.CopyFS(dir, recorded))
-	for _, c := range testflag.Sample([]struct {
-		broker string
-		want   []string
+	for _, c := range []struct {
+		broker         string
+		imported, want []string
 	}{
-		{"kafka", []string{"min-insync payments"}},
-		{"rabbitmq", []string{"quorum-queues mail", "x-quorum-initial-group-size payments"}},
-		{"rocketmq", []string{"sync-master all topics", "flush all topics", "nameservers all topics"}},
-	}, 3) {
+		{"kafka", []string{"name: payments"}, []string{"min-insync payments"}},
+		{"rabbitmq", []string{"x-queue-type: classic", "x-quorum-initial-group-size: 1"}, []string{"quorum-queues mail", "x-quorum-initial-group-size payments"}},
+		{"rocketmq", []string{"brokerRole: ASYNC_MASTER", "nameservers: 1"},
+			[]string{"sync-master all topics", "flush all topics", "nameservers all topics"}},
+	} {
 		t.Run(c.broker, func(t *testing.T) {
 			t.Chdir(filepath.Join(dir, c.broker))
 			command := regexp.MustCompile(`(?is)\n# ` + c.broker + `\n.*?\nmqsim ([^\n]*)`).FindSubmatch(manual)[1]
-			code, out := runWithFiles(strings.Fields(string(command) + " -f json --fail-on none")...)
+			code, out := runWithFiles(strings.Fields(strings.Replace(string(command), "audit", "import", 1))...)
+			require.Zero(t, code, out)
+			for _, want := range c.imported {
+				require.Contains(t, out, want)
+			}
+
+			testflag.Long(t)
+			if c.broker != "kafka" { // these search for many fixes
+				testflag.Campaign(t)
+			}
+			code, out = runWithFiles(strings.Fields(string(command) + " -f json --fail-on none")...)
 			require.Zero(t, code, out)
 			var r auditrecord.Report
 			require.NoError(t, json.Unmarshal([]byte(out), &r))

@@ -56,7 +56,8 @@ func writeAll(name string, formats []string) (flags string) {
 
 func TestNoOutputHasACredential(t *testing.T) {
 	filetree.RequireGit(t)
-	scenario := enterPlanted(t)
+	scenario := enterPlanted(t) + "disk: {bandwidth: 100kB}\n" // which makes its rates cheap to measure
+	files{"orders.yaml": scenario}.Write(t, ".")
 	filetree.Git(t, ".", "init", "-q")
 	filetree.CommitAll(t, ".")
 	weakened := strings.NewReplacer(planted, planted+"-new", "{acks: all}", "{acks: 1, ssl.key.password: hunter2-added}").Replace(scenario)

@@ -25,6 +25,7 @@ type jobCase struct {
 	name, job string
 	files     string // MQSIM_FILES; without them, the case is in scenarios/
 	pipeline  string // "main" for a push to that branch. Otherwise GitLab's is that of a branch, unless it is "request", "merged" or "fork"
+	campaign  bool   // another case has the same job and pipeline, and this one's audits take long
 	accepted  string // the line that makes it pass
 	code      int
 	output    string            // a pattern
@@ -37,15 +38,15 @@ const releasedJob = "../../cmd/internal/cli/testdata/jobs-280b79d5/github-audit.
 var histories = map[string]string{"rates.json": `rabbitmq / healthy / sustainable_throughput`, "failures.json": `rabbitmq / dies / write_downtime`}
 
 var jobCases = []jobCase{
-	{name: "add-definitions", job: "github.yml", files: "rabbitmq.conf definitions.json --rate 1", output: `no regression found`},
+	{name: "add-definitions", job: "github.yml", files: "rabbitmq.conf definitions.json --rate 1", output: `no regression found`, campaign: true},
 	{name: "volumes", job: releasedJob, files: "docker-compose.yml --rate 1", code: codeFail, output: `for k1, k2: no volume holds the data`},
 	{name: "nodes", job: "gitlab.yml", files: "rabbit.yaml --rate 1", pipeline: "request", code: codeFail,
 		output: `fewer failures of brokers or nodes .*nodes 3 -> 1`},
-	{name: "timeout", job: "github.yml", files: ". --rate 1", code: codeFail, output: `if a broker crashes, writes are down for \d{3} s`,
+	{name: "timeout", job: "github.yml", files: ". --rate 1", campaign: true, code: codeFail, output: `if a broker crashes, writes are down for \d{3} s`,
 		reports: map[string]string{"summary.md": `(?s)\A### ❌ mqsim compare.*<details>.*A broker crashes.*</details>\n\z`}},
 	{name: "transient", job: "gitlab.yml", files: ". --rate 1", code: codeFail, output: `for orders: the queue is no longer durable`},
 	{name: "new-cluster", job: "github.yml", files: ". --rate 1", code: codeFail, output: `b/docker-compose.yml kafka: the new cluster has a critical`},
-	{name: "third-group", job: "gitlab.yml", files: ". --rate 1 --version 5.3", output: `^OK: .*\n(.*\n)*.*brokerGroups 2 -> 3`},
+	{name: "third-group", job: "gitlab.yml", files: ". --rate 1 --version 5.3", campaign: true, output: `^OK: .*\n(.*\n)*.*brokerGroups 2 -> 3`},
 	{name: "accept", job: "gitlab.yml", code: codeFail, output: `mqsim-accepted.txt \(--accept\): ./scenarios/ship.yaml kafka.topic.replication.factor=2`,
 		accepted: "ship kafka.topic.replication.factor=2"},
 	{name: "expiry", job: "github.yml", files: ". --rate 1", code: codeFail, output: `::error file=definitions.json,line=\d+,title=mqsim compare::.*x-message-ttl`,
@@ -54,7 +55,7 @@ var jobCases = []jobCase{
 	{name: "expiry", job: "gitlab.yml", files: "compose.yml --rate 1", pipeline: "merged", code: codeFail, output: `✗ .*x-message-ttl`,
 		reports: map[string]string{"mqsim.md": `(?s)\A### ❌ mqsim compare.*x-message-ttl`}},
 	{name: "expiry", job: "gitlab.yml", files: "compose.yml --rate 1", pipeline: "fork", code: codeFail, output: `✗ .*x-message-ttl`},
-	{name: "accept", job: "gitlab.yml", pipeline: "fork", code: codeFail, output: `replication.factor=2`},
+	{name: "accept", job: "gitlab.yml", pipeline: "fork", campaign: true, code: codeFail, output: `replication.factor=2`},
 	{name: "expectation", job: "gitlab.yml", code: codeFail, output: `^REGRESSION: 1 run does not pass\n.*throughput > 100`,
 		reports: map[string]string{"junit.xml": `<failure `}},
 	{name: "unread-same", job: "github.yml", files: "prod/rabbitmq", output: `^OK: .*\n.*unchanged, and not read or uncertain: orders.yaml`,
@@ -76,6 +77,9 @@ func TestJobs(t *testing.T) {
 	testflag.Long(t)
 	for _, c := range jobCases {
 		t.Run(c.name+"/"+filepath.Base(c.job), func(t *testing.T) {
+			if c.campaign {
+				testflag.Campaign(t)
+			}
 			j, err := readJob(filepath.Join(repo.Path("examples/ci"), c.job), c.pipeline == "main", true)
 			require.NoError(t, err)
 			dir, env := c.checkOut(t, j.depth)

@@ -102,12 +102,15 @@ func TestScripts(t *testing.T) {
 	})
 }
 
-// condition gives scripts [quick], which holds in a run that leaves out what [testflag.Long] would skip.
+// condition gives scripts [quick] and [exhaustive], which are [testflag.Quick] and [testflag.Exhaustive].
 func condition(name string) (bool, error) {
-	if name != "quick" {
-		return false, fmt.Errorf("unknown condition %q", name)
+	switch name {
+	case "quick":
+		return testflag.Quick(), nil
+	case "exhaustive":
+		return testflag.Exhaustive(), nil
 	}
-	return testflag.Quick(), nil
+	return false, fmt.Errorf("unknown condition %q", name)
 }
 
 // exitcode N COMMAND ... runs a command and compares the exact code of its end.

@@ -33,7 +33,7 @@ faults:
 
 // Whatever a command writes it replaces without a question the next time.
 func TestReportsReplaceThemselves(t *testing.T) {
-	testflag.Long(t)
+	testflag.Campaign(t)
 	t.Chdir(t.TempDir())
 	var names []string
 	for _, s := range [][3]string{{"good", "1h", "1s"}, {"bad", "1us", "1s"}, {"void", "1h", "4s"}, {"fine", "1h", "1s"}} {
@@ -73,7 +73,7 @@ func TestReportsReplaceThemselves(t *testing.T) {
 				lines = append(lines, "compare good.json good.json -o FILE -f "+f, "compare good.json other.json --changed -v -o FILE -f "+f)
 			}
 		}
-		for i, line := range testflag.Sample(lines, 7) {
+		for i, line := range lines {
 			line = strings.Replace(line, "FILE", fmt.Sprintf("%s%d", lang, i), 1) + " --lang " + lang
 			command(line, codeInvalid)
 			command(line, codeInvalid)

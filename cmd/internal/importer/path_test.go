@@ -107,8 +107,8 @@ func TestImportedScenariosRun(t *testing.T) {
 	}
 	for _, name := range []string{"kafka-strimzi", "rocketmq-compose", "rabbitmq-operator"} {
 		t.Run("capacity/"+name, func(t *testing.T) {
-			if name != "rabbitmq-operator" {
-				testflag.Long(t)
+			if name != "rabbitmq-operator" { // cli.TestAllCommandsGiveADeploymentOneThroughput has a slow cluster of each broker
+				testflag.Campaign(t)
 			}
 			r, err := capacity.Run(t.Context(), capacity.Options{Scenarios: []*scenarios.Scenario{archiveFixture(t, name).scenario(t)()}})
 			require.NoError(t, err)

@@ -55,12 +55,13 @@ func nodeScript(t *testing.T, name string) func(t *testing.T, args ...string) st
 // TestEveryClick runs the logic of the front page in Node.js, against this engine. page/test/clicks.js has the properties.
 func TestEveryClick(t *testing.T) {
 	run := nodeScript(t, "clicks.js")
-	stride, plays := 1, testflag.Size(1, 8)
+	stride, plays := testflag.Size(5, 1), testflag.Size(1, 8) // a prime stride reaches each kind of action on some host
 	if testflag.Quick() {
 		stride, plays = 23, 0
 	}
 	for _, s := range New().small {
 		t.Run(s.Name, func(t *testing.T) {
+			testflag.OneIn(t, 3)
 			t.Parallel()
 			run(t, s.Name, strconv.Itoa(stride), strconv.Itoa(plays), strconv.Itoa(*firstPlay))
 		})

@@ -45,7 +45,7 @@ func TestReportProperties(t *testing.T) {
 	require.NotEmpty(t, paths)
 	for _, path := range paths {
 		t.Run("case/"+filepath.Base(path), func(t *testing.T) {
-			testflag.OneIn(t, 3)
+			testflag.OneIn(t, 6)
 			data, err := os.ReadFile(path)
 			require.NoError(t, err)
 			sc, problems := scenarios.Load(path, data)
@@ -117,7 +117,7 @@ type observation struct {
 // checkProperties checks the report of each system of a scenario, which covers so many seeds.
 func checkProperties(t *testing.T, sc *scenarios.Scenario, seeds int) {
 	t.Parallel()
-	for _, sys := range sc.Systems {
+	for n, sys := range sc.Systems {
 		sys.Expect = nil // a failed expectation would keep the report from being green anyway
 		opt := runner.Options{Scenarios: []*scenarios.Scenario{sc}, Systems: []string{sys.Name}, Random: true}
 		var runs []observation
@@ -135,6 +135,10 @@ func checkProperties(t *testing.T, sc *scenarios.Scenario, seeds int) {
 		t.Run(sys.Name+"/suffered", func(t *testing.T) { checkSuffered(t, runs) })
 		t.Run(sys.Name+"/covered", func(t *testing.T) { checkCovered(t, runs, file) })
 		t.Run(sys.Name+"/fix", func(t *testing.T) {
+			testflag.Long(t) // the search for a fix takes longer than all else
+			if n > 0 {
+				testflag.Campaign(t)
+			}
 			if runs[0].EventsTotal > affordableEvents {
 				t.Skip("the reruns take too long")
 			}
