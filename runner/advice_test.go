@@ -139,7 +139,7 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 			"producer.pollNameServerInterval=5000 consumer.pollNameServerInterval=5000",
 	} {
 		t.Run(name, func(t *testing.T) {
-			testflag.OneIn(t, 6)
+			testflag.OneIn(t, 18)
 			t.Parallel()
 			data, err := os.ReadFile("testdata/advice/" + name + ".yaml")
 			require.NoError(t, err)

@@ -36,7 +36,7 @@ var (
 // selectLibrary returns the scenarios that the flags ask for. A part goes by name, so that a new scenario moves no other.
 func selectLibrary() []scenarios.Entry {
 	if *libraryPart < 0 {
-		return testflag.Sample(scenarios.LibraryCases(), 30)
+		return testflag.Sample(scenarios.LibraryCases(), 50)
 	}
 
 	const parts = 10

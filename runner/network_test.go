@@ -6,6 +6,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -93,6 +94,7 @@ systems: {kafka: {version: "4.1"}}`)
 // LinkedIn's benchmark of 2014 on 1 Gbit/s, with messages ten times as large: it measured 79.5 MB/s with a consumer, and
 // less with acks=all than with acks=1.
 func TestFetchesDoNotHoldUpAcknowledgements(t *testing.T) {
+	testflag.Long(t)
 	const scenario = `
 duration: 2s
 warmup: 1500ms

@@ -137,6 +137,7 @@ func loadSmall(t *testing.T) *scenarios.Scenario {
 }
 
 func TestMemoryAndDirectoryGiveTheSameBytes(t *testing.T) {
+	testflag.Long(t)
 	dir := filepath.Join(t.TempDir(), "data")
 	memory := encode(t, run(t, Options{Scenarios: []*scenarios.Scenario{loadSmall(t)}}))
 	files := encode(t, run(t, Options{Scenarios: []*scenarios.Scenario{loadSmall(t)}, DataDir: dir}))

@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -158,6 +159,7 @@ func TestExpectationOfOneSeed(t *testing.T) {
 
 // With another seed than the scenario's, the check would never run.
 func TestRacesOfTheLibraryAreOnItsOwnSeeds(t *testing.T) {
+	testflag.Long(t)
 	for _, entry := range scenarios.LibraryCases() {
 		sc := load(t, entry.Name)
 		for _, sys := range sc.Systems {

@@ -10,6 +10,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/explain/playback"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/result"
@@ -203,6 +204,7 @@ func effectsText(steps []result.SequenceStep) (text string) {
 }
 
 func TestTheWorstHarmIsFoundAndExplained(t *testing.T) {
+	testflag.Long(t)
 	for scenario, ending := range map[string]string{
 		"erased":           `Lost after delivery.*\n.*Cause: .*replaced it as master did not have them`,
 		"unconfirmed":      `Sent, but lost.*\n.*Cause: .*acks=0`,
@@ -253,6 +255,7 @@ func TestAnOutageIsFollowedIfNoMessageWasHarmed(t *testing.T) {
 }
 
 func TestABacklogCanBeFollowed(t *testing.T) {
+	testflag.Long(t)
 	sc := followedScenario(t, "evicted-consumer")
 	s, err := Follow(t.Context(), sc, sc.Systems[0], sc.Seed, result.Selection{Count: 1})
 	require.NoError(t, err)

@@ -87,6 +87,7 @@ resource "aws_msk_cluster" "orders" {
 
 // amqp091-go gives up a silent connection after 15 s (connection.go, defaultHeartbeat). A low rate fills no socket buffer by then.
 func TestABlockedPublishSaysWhetherItNeedsALongHeartbeat(t *testing.T) {
+	testflag.Long(t)
 	for _, rate := range []int{2, 0} {
 		p := read(t, importer.Options{Nodes: 3}, "rabbitmq.conf\ndefault_queue_type = quorum")
 		p.opt.Rate = rate

@@ -169,6 +169,7 @@ func TestTheSafestSettingsAreTriedLast(t *testing.T) {
 }
 
 func TestIgnoringRequireSendOKAssumesIt(t *testing.T) {
+	testflag.Long(t)
 	p := read(t, importer.Options{Version: "4.9"}, rocketGroups("brokerRole=ASYNC_MASTER\nflushDiskType=SYNC_FLUSH\n")...)
 	p, err := newPlan(p.Cluster, Options{Ignore: []string{requireSendOK}})
 	require.NoError(t, err)
@@ -530,6 +531,7 @@ services:
 
 // With acks=1, the topics that the files describe come before those that are only assumed.
 func TestFirstFindingIsAboutTheConfiguredTopics(t *testing.T) {
+	testflag.Long(t)
 	p := read(t, importer.Options{Nodes: 3, Version: "2.8"}, "server.properties\nbroker.id=1\nzookeeper.connect=a:2181,b:2181,c:2181\n")
 	findings, _ := summary(audited(t, only(p, "dies", "disk-lost"), 1))
 	require.Contains(t, findings[0], "default.replication.factor=3")
@@ -597,6 +599,7 @@ func TestSpringHeartbeat(t *testing.T) {
 
 // A real 3.13.7 stays split after a freeze, whatever its partition strategy (rabbit_node_monitor:handle_dead_node).
 func TestMirroredQueuesLoseMessagesAfterAFreeze(t *testing.T) {
+	testflag.Long(t)
 	const definitions = "definitions.json\n" + `{"rabbit_version": "3.13.7", "queues": [{"name": "orders", "vhost": "/", "durable": true}],
 		"policies": [{"vhost": "/", "name": "ha", "pattern": ".*", "definition": {"ha-mode": "all", "ha-sync-mode": "automatic"}}]}`
 

@@ -10,6 +10,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/auditrecord"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -22,6 +23,7 @@ func unsimulated(p *plan) *Report {
 }
 
 func TestThreeFindingsFitInSixtyLines(t *testing.T) {
+	testflag.Long(t)
 	c := audited(t, read(t, importer.Options{Nodes: 3}, asItComes), maxFixes)
 	page := rendered(t, reportOf(c), "table", "en")
 	require.Regexp(t, `^3 findings: 2 critical, 1 high\.`, page)

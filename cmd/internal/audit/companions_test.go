@@ -9,9 +9,11 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 func TestAPlanForMoreBrokersHasItsCompanions(t *testing.T) {
+	testflag.Long(t)
 	const service = `compose.yml
 services:
   zk: {image: 'zookeeper:3.8', volumes: ['./z:/data', './l:/datalog']}

@@ -17,6 +17,7 @@ import (
 	"github.com/mqsim/mqsim/gate"
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/testutil/repo"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/report"
 	webui "github.com/mqsim/mqsim/report/page"
 	"github.com/mqsim/mqsim/result"
@@ -55,6 +56,7 @@ func tellInPage(t *testing.T, before, after *result.File) string {
 
 // In each of these failures, the consumers are idle while writes are down, which the metric read_downtime does not count.
 func TestEveryCommandGivesTheSameDowntime(t *testing.T) {
+	testflag.Long(t)
 	quorum := rabbitFiles(3, "4.1", queue("orders", true, `"x-queue-type": "quorum"`), "")
 	quorum[0] += "heartbeat = 10\n"
 	for id, p := range map[string]*plan{

@@ -6,6 +6,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 func TestOnlyUnsafeTopicsLoseMessagesWhenFollowersLag(t *testing.T) {
@@ -24,6 +25,7 @@ func TestOnlyUnsafeTopicsLoseMessagesWhenFollowersLag(t *testing.T) {
 
 // The old leader acknowledges until it hears of its successor, whose followers already ignore it.
 func TestRollingRestartLosesMessagesOnlyWithAcks1(t *testing.T) {
+	testflag.Long(t)
 	for version, file := range map[string]string{"3.6": "server.properties\nzookeeper.connect=x:2181,y:2181,z:2181\n", "4.1": kraft} {
 		for acks, loses := range map[string]bool{"1": true, "all": false} {
 			p := read(t, importer.Options{Version: version, Nodes: 3}, file+defaultFactor+"=3\n"+minISR+"=2", "producer.properties\nacks="+acks)
@@ -36,6 +38,7 @@ func TestRollingRestartLosesMessagesOnlyWithAcks1(t *testing.T) {
 }
 
 func TestBothMistakesAreFixedTogether(t *testing.T) {
+	testflag.Long(t)
 	c := audited(t, read(t, importer.Options{}, kraft+defaultFactor+"=3\n"+uncleanElection+"=true"), 1)
 	found, also := summary(c)
 	require.Equal(t, []string{"A broker loses power after its followers fall behind -> " + minISR + "=2, " + uncleanElection + "=false"}, found)

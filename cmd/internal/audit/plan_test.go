@@ -6,9 +6,11 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/cmd/internal/importer"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 func TestAutomaticTopicsBesideNamedOnes(t *testing.T) {
+	testflag.Long(t)
 	with := func(setting string) *plan {
 		return read(t, importer.Options{Nodes: 3, Version: "3.6"}, "server.properties\nzookeeper.connect=a:2181,b:2181,c:2181\n"+setting,
 			"topics.sh\nkafka-topics.sh --bootstrap-server a:9092 --create --topic orders --replication-factor 3")

@@ -7,6 +7,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/testutil/filetree"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 // This file has the changes that no simulation shows. Package compare tests how they are found.
@@ -25,6 +26,7 @@ func TestAnUnsimulatedSettingIsNamedAtItsLine(t *testing.T) {
 }
 
 func TestABaseThatAnOverlayHides(t *testing.T) {
+	testflag.Long(t)
 	start := files{
 		"base/kustomization.yaml": "resources: [mq.yaml]\n",
 		"base/mq.yaml":            "apiVersion: rabbitmq.com/v1beta1\nkind: RabbitmqCluster\nmetadata: {name: bus}\nspec:\n  replicas: 3\n",

@@ -194,6 +194,7 @@ func TestWhatWasNotReadIsFoundInAnySyntax(t *testing.T) {
 		"a namesake's value": {twins, "strong", "weak", "RABBITMQ_MAGIC has changed"},
 	} {
 		t.Run(name, func(t *testing.T) {
+			testflag.OneIn(t, 3)
 			t.Chdir(filetree.NewRepository(t, c.start))
 			for file, text := range c.start {
 				files{file: strings.Replace(text, c.old, c.text, 1)}.Write(t, ".")
@@ -396,6 +397,7 @@ cases:
 `
 
 func TestAChangeCannotTakeItsOwnCaseOutOfTheGate(t *testing.T) {
+	testflag.Long(t)
 	for name, edit := range map[string][2]string{
 		"on request":        {"away: {", "away: {onRequest: true, "},
 		"on no system":      {"away: {", "away: {only: [], "},
@@ -443,6 +445,7 @@ exec '` + program + `' "$@"`}.Write(t, bin)
 
 // Git takes any folder with HEAD, objects and refs for a repository, and a commit can hold those.
 func TestACommittedGitConfigurationIsNotObeyed(t *testing.T) {
+	testflag.Long(t)
 	withEachGit(t, func(t *testing.T) {
 		// The work tree that it claims is the folder itself, one below it, or one that belongs to the real repository.
 		for _, top := range []string{".", "sub", "../other"} {

@@ -79,6 +79,7 @@ func readStatedLoad(t *testing.T) string {
 }
 
 func TestAClusterMustCarryTheStatedLoad(t *testing.T) {
+	testflag.Long(t)
 	args := "HEAD --budget sustainable_throughput=100% " + readStatedLoad(t)
 	start := files{"prod/compose.yml": withVolume + "    cpus: 0.25\n"}
 	t.Chdir(filetree.NewRepository(t, start))

@@ -8,11 +8,13 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/importer/inputs"
 	"github.com/mqsim/mqsim/internal/testutil/filetree"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 // This file has what compare --against reads of its paths.
 
 func TestTheLimitCountsChangedClusters(t *testing.T) {
+	testflag.Long(t)
 	start := files{}
 	for i := range inputs.MaxClusters + 1 {
 		start[fmt.Sprint("env", i, "/server.properties")] = "broker.id=1\nlog.retention.hours=168\n"

@@ -8,6 +8,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/testutil/filetree"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 // This file has the changes after which servers do or do not find their data.
@@ -105,6 +106,10 @@ func TestStorageThatIsLeftBehind(t *testing.T) {
 		"a module":           {module, []string{`"bus"`, `"mq"`}, "address=module.bus.aws_msk_cluster.shop -> address=module.mq."},
 	} {
 		t.Run(name, func(t *testing.T) {
+			if name == "a removed volume" || name == "a further volume" { // another number of disks needs two whole audits
+				testflag.Long(t)
+			}
+			testflag.OneIn(t, 3)
 			t.Chdir(filetree.NewRepository(t, c.start))
 			edited := c.start.Replacing(c.edits...)
 			require.NotEqual(t, c.start, edited)
@@ -143,6 +148,7 @@ func TestAcceptedStorageExcusesNoLaterRename(t *testing.T) {
 }
 
 func TestARemovedClusterIsNotTakenForItsTwin(t *testing.T) {
+	testflag.Long(t)
 	dev := strings.Replace(rabbitCluster, "bus", "dev", 1)
 	t.Chdir(filetree.NewRepository(t, files{"r.yaml": dev + "---\n" + rabbitCluster}))
 

@@ -61,6 +61,7 @@ func decodeFile[T any](t *testing.T, file string) (value T) {
 
 // Where the files name topics, the commands call them differently and so place their replicas differently. Otherwise they run the same probes.
 func TestAllCommandsGiveADeploymentOneThroughput(t *testing.T) {
+	testflag.Long(t)
 	for _, c := range []struct {
 		name, text  string
 		partitions  int
@@ -73,9 +74,6 @@ func TestAllCommandsGiveADeploymentOneThroughput(t *testing.T) {
 		{"topics", slowKafka + kafkaTopic("a", 3, 3) + kafkaTopic("bb", 18, 3) + kafkaTopic("ccc", 3, 2) + kafkaTopic("_schemas", 1, 3), 24, true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			if c.name != "rabbitmq" {
-				testflag.Long(t)
-			}
 			out := t.TempDir()
 			t.Chdir(filetree.NewRepository(t, files{"compose.yml": strings.NewReplacer("20m", "10m", "0.02", "0.01").Replace(c.text)}))
 			files{"compose.yml": c.text}.Write(t, ".")

@@ -28,6 +28,7 @@ func TestCourseContinuesAfterFinishedLessons(t *testing.T) {
 }
 
 func TestCourseShowsTheFilesOfItsRun(t *testing.T) {
+	testflag.Long(t)
 	out := piped(t, "learn", "5")
 	require.Regexp(t, `-> +00000000000000002874\.log`, out)
 	require.Regexp(t, `-> .* 3,500 +3,500\n`, out)
@@ -73,7 +74,7 @@ func TestStopsFitATerminal(t *testing.T) {
 	const columns, rows = 80, 24
 	stop := regexp.MustCompile(`(?m)^\[\d/\d\] `)
 	stopOrVerdict := regexp.MustCompile(stop.String() + `|The answer is|答案是`)
-	for _, lesson := range testflag.Sample(course.Lessons(), 6) {
+	for _, lesson := range testflag.Sample(course.Lessons(), 18) {
 		for lang, prompt := range map[string]string{"en": "Press Enter to continue", "zh": "回车继续"} {
 			t.Run(lesson.ID+"/"+lang, func(t *testing.T) {
 				t.Parallel()

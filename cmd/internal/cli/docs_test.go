@@ -48,6 +48,7 @@ var failoverRun oneRun
 
 // The READMEs show the real output of a cell of their picture for one seed, and the range of its seeds.
 func TestShownReportIsTodays(t *testing.T) {
+	testflag.Long(t)
 	const command = "run comparison --case blackout --systems kafka-acks-all"
 	var cell, seeds oneRun
 	lost := regexp.MustCompile(`kafka-acks-all +(\d+)–(\d+) `).FindStringSubmatch(seeds.print(t, strings.Fields(command)...))

@@ -116,7 +116,7 @@ func withoutExpectations(t *testing.T, name, system string) string {
 }
 
 func sampleKinds() []result.ObjectionKind {
-	return testflag.Sample(slices.Sorted(maps.Keys(problemSources)), 4)
+	return testflag.Sample(slices.Sorted(maps.Keys(problemSources)), 8)
 }
 
 const calmScenario = `name: calm
@@ -181,6 +181,7 @@ func crossScenarios(t *testing.T) {
 	})
 
 	t.Run("other seed", func(t *testing.T) {
+		testflag.Long(t)
 		t.Chdir(t.TempDir())
 		files{"s.yaml": raceScenario}.Write(t, ".")
 		requireVerdict(t, codeOK, run)
@@ -226,6 +227,7 @@ func crossScenarios(t *testing.T) {
 	})
 
 	t.Run("invalid other seed", func(t *testing.T) {
+		testflag.Long(t)
 		t.Chdir(t.TempDir())
 		// The loss truncates the former leader's log, so the second fault happens only with the seeds that lose.
 		const second = "  - {when: {event: truncated}, duration: 1s, action: pause, selector: replica}\n"
@@ -289,6 +291,7 @@ func crossComparisons(t *testing.T) {
 		requireVerdict(t, codeOK, against)
 	})
 	t.Run("other seed", func(t *testing.T) {
+		testflag.Long(t)
 		t.Chdir(filetree.NewRepository(t, files{"s.yaml": raceScenario}))
 		require.Contains(t, requireExit(t, codeFail, against), "problems == 0 was 1")
 	})
@@ -330,6 +333,7 @@ func crossAudits(t *testing.T) {
 		"loss":   {"compose.yml", withoutVolume, "", "no volume"},
 	} {
 		t.Run(name, func(t *testing.T) {
+			testflag.Long(t)
 			t.Chdir(t.TempDir())
 			files{c.file: c.text}.Write(t, ".")
 			line := "audit -q --rate 1 " + c.file + " " + c.flags

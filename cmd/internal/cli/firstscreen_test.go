@@ -13,6 +13,7 @@ import (
 
 // The report of failover shows the textbook differences.
 func TestTheFirstScreenTellsWhatHappened(t *testing.T) {
+	testflag.Long(t)
 	out := failoverRun.print(t, "run", "failover")
 	rest := strings.Join(strings.Fields(out), " ")
 	for _, phrase := range []string{
@@ -75,6 +76,7 @@ func TestFailoverExpectsReadsFromTheSlave(t *testing.T) {
 
 // A terminal gets the table before the fixes are tested, and in the end the same report as a pipe.
 func TestATerminalGetsTheSameReport(t *testing.T) {
+	testflag.Long(t)
 	args := []string{"run", "failover", "--systems", "kafka,rabbitmq-mirrored", "--other-seeds", "1"}
 	var terminal, progress strings.Builder
 	require.Equal(t, codeOK, run(realEngine{}, args, streams{

@@ -28,6 +28,7 @@ import (
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/internal/testutil/repo"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/report/page"
 	"github.com/mqsim/mqsim/result"
@@ -127,6 +128,7 @@ func TestEveryOutputTellsEveryObjection(t *testing.T) {
 
 		for seed, which := range []string{"chosen seed", "other seed"} {
 			t.Run(string(g.Kind)+"/"+which, func(t *testing.T) {
+				testflag.OneIn(t, 8)
 				for name, text := range o.render(t, o.makeFile(t, seed, plantedHarms[g.Kind].plant)) {
 					if seed > 0 && slices.Contains(singleSeeded, name) {
 						continue

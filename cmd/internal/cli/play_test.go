@@ -18,6 +18,7 @@ import (
 	"github.com/mqsim/mqsim/internal/study"
 	"github.com/mqsim/mqsim/internal/study/practice"
 	"github.com/mqsim/mqsim/internal/testutil/chromium"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 // startPlay starts the program with its default flags and a state directory. It returns the printed address, and a function that kills it.
@@ -91,6 +92,7 @@ func (b playTab) ticks() string {
 }
 
 func TestPlayKeepsProgressOverARestart(t *testing.T) {
+	testflag.Long(t)
 	b := playTab{t, chromium.Start(t, 5*time.Minute)}
 	state, items := t.TempDir(), study.Items()
 	url, kill := startPlay(t, state)
@@ -126,6 +128,7 @@ type readerFunc func([]byte) (int, error)
 func (f readerFunc) Read(p []byte) (int, error) { return f(p) }
 
 func TestTwoTabsAndATerminalLoseNoAnswer(t *testing.T) {
+	testflag.Long(t)
 	first := playTab{t, chromium.Start(t, 5*time.Minute)}
 	state, items := t.TempDir(), study.Items()
 	url, _ := startPlay(t, state)
@@ -159,6 +162,7 @@ func TestTwoTabsAndATerminalLoseNoAnswer(t *testing.T) {
 }
 
 func TestPlayTakesOverTheBrowsersStorage(t *testing.T) {
+	testflag.Long(t)
 	b := playTab{t, chromium.Start(t, 5*time.Minute)}
 	state, items := t.TempDir(), study.Items()
 	file := filepath.Join(state, "mqsim", "learn.json")

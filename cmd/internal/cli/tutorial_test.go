@@ -57,6 +57,7 @@ func TestTutorialsAgree(t *testing.T) {
 
 // A reader who follows the tutorial in an empty folder gets the exit codes and the reports that it shows.
 func TestTutorialWorks(t *testing.T) {
+	testflag.Long(t)
 	filetree.RequireGit(t)
 	t.Chdir(t.TempDir())
 
@@ -139,10 +140,6 @@ func (r *tutorialReader) runMqsim(t *testing.T, line string, args []string) {
 	require.NotEmpty(t, r.claims, "%s has no claim", line)
 	claim := r.claims[0]
 	r.claims = r.claims[1:]
-
-	if args[0] == "compare" && testflag.Quick() { // its audits and rates take longer than all other commands together
-		return
-	}
 
 	var simulator engine = realEngine{}
 	if claim.excerpt != "" && args[0] == "run" { // both languages print the same run

@@ -12,6 +12,7 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/testutil/filetree"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 // runLimited runs mqsim in a directory under the options of ulimit, and returns its exit code and all that it prints.
@@ -27,6 +28,7 @@ func runLimited(t *testing.T, dir, limit, args string) (code int, out string) {
 
 // The limits, in blocks of 512 bytes, stop the marker, the first files, and a log in the middle of the load.
 func TestAFullDataDirectoryEndsTheRun(t *testing.T) {
+	testflag.Long(t)
 	for _, system := range []string{
 		`kafka: {version: "4.1", broker: {log.index.size.max.bytes: 4096}}`, `rocketmq: {version: "5.3"}`, `rabbitmq: {version: "3.12"}`,
 	} {

@@ -11,6 +11,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -19,6 +20,7 @@ const fifth = "../18cc8b72/"
 
 // The stored result has other seeds, with a failed expectation and an explained loss.
 func TestSpreadKeepsItsKeys(t *testing.T) {
+	testflag.Long(t)
 	files := storedSince(fifth, "spread.json")
 	for _, file := range files {
 		requireReadWhole(t, file, new(result.File))

@@ -35,7 +35,8 @@ func TestSARIFKeepsItsRuleIDs(t *testing.T) {
 	released = slices.DeleteFunc(released, func(id string) bool { return id == "rocketmq/dledger" })
 	require.Subset(t, slices.Concat(slices.Collect(maps.Values(rules))...), released, "store an input that emits the ID")
 
-	for _, args := range testflag.Sample(slices.Sorted(maps.Keys(rules)), 10) {
+	testflag.Long(t)
+	for _, args := range slices.Sorted(maps.Keys(rules)) {
 		out, code := mqsim(t, "audit --fail-on none -q -f sarif "+third+args)
 		require.Zero(t, code, out)
 		var log struct {

@@ -35,6 +35,7 @@ func TestLinksOfTheFrontPageGiveTheSameScenario(t *testing.T) {
 
 // A link without edits has the text of its scenario, also if it is refused: here, because there is no such system.
 func TestLinksRunTheScenariosOfTheirRelease(t *testing.T) {
+	testflag.Long(t)
 	engine := play.New()
 	for release, edition := range map[string]int{seventh: 1, eighth: 2, ninth: 3, tenth: 4} {
 		for name, then := range loadLibrary(t, unpack(t, release+"library.tar.gz"), &differences{}) {

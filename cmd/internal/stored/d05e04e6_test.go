@@ -13,6 +13,7 @@ import (
 
 	"github.com/mqsim/mqsim/gate"
 	"github.com/mqsim/mqsim/internal/auditrecord"
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 // ninth is the folder of release d05e04e6, which is 0.6.0, relative to that of the first release. The numbers of its lessons, its
@@ -78,6 +79,7 @@ func TestDeclaredQueuesOfAnAuditAreCompared(t *testing.T) {
 
 // The release printed these lines for a deleted queue, a file that it did not read, a setting of one case and a lost volume.
 func TestLinesWithPathsStayAccepted(t *testing.T) {
+	testflag.Long(t)
 	dir := stageChange(t, old+ninth+"against")
 	requireCode := func(want int, paths string, lines []string) string {
 		require.NoError(t, os.WriteFile(dir+"/mqsim-accepted.txt", []byte(strings.Join(lines, "")), 0o600))

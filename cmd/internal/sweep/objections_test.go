@@ -102,6 +102,7 @@ faults: [{at: 10s, permanent: true, action: partition, between: [producers, prim
 
 // With many producers and partitions, some never meet again after the repair. That must not pass for a dead partition.
 func TestRepairedPartitionDoesNotObject(t *testing.T) {
+	testflag.Long(t)
 	eachDraw(t, func(t *testing.T, seed int, random *rand.Rand) {
 		system, _, fault := drawDeadPartition(seed, random)
 		producers := "keys: 10000" + []string{", request.timeout.ms: 500, delivery.timeout.ms: 1000", ", send: async", ", at: n2"}[seed%3]
@@ -141,6 +142,7 @@ func drawFailure(seed int, random *rand.Rand) (system, faults string) {
 
 // The harmless fault hits a producer that never sends. It begins before the failure, with it or after it, and ends at any time.
 func TestHarmlessFaultChangesNoObjection(t *testing.T) {
+	testflag.Long(t)
 	eachDraw(t, func(t *testing.T, seed int, random *rand.Rand) {
 		system, faults := drawFailure(seed, random)
 		head := fmt.Sprintf(`

@@ -57,6 +57,7 @@ func TestRealRuns(t *testing.T) {
 			if c.seed%sample != 0 || i%quickSample != 0 {
 				testflag.Campaign(t)
 			}
+			testflag.OneIn(t, 4)
 			today, err := c.today(t.Context())
 			require.NoError(t, err)
 			require.Empty(t, today.Doubts())

@@ -41,6 +41,7 @@ func TestCells(t *testing.T) {
 			if i%sample != 0 && listed.Reason == "" && c.runs[0].Table.judge(c.listConclusive()...) == (standing{}) {
 				testflag.Campaign(t)
 			}
+			testflag.OneIn(t, 6)
 			today, err := c.predict(t.Context(), verify.DefaultSeeds())
 			require.NoError(t, err)
 			require.Equal(t, listed.standing, today.judge(c.listConclusive()...))

@@ -64,6 +64,7 @@ func TestPersistenceDoesNotRaiseTheRealRateOfRabbitMQ(t *testing.T) {
 }
 
 func TestComparisonObeysBothLaws(t *testing.T) {
+	testflag.Long(t)
 	rates := []string{"throughput", "sustainable_throughput", "delivered_rate"}
 	for _, load := range []string{"unbatched", "rate"} {
 		for _, p := range pairs {

@@ -7,10 +7,11 @@ import (
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/txtar"
 
-	_ "github.com/mqsim/mqsim/internal/testutil/testflag" // it makes the garbage collector run less often
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 func TestOnlyTestsThatReachTheSwitchAreListed(t *testing.T) {
+	testflag.Long(t)
 	archive, err := txtar.ParseFile("testdata/module.txtar")
 	require.NoError(t, err)
 	files, err := txtar.FS(archive)
