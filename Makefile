@@ -7,7 +7,7 @@ CATALOGUE := internal/base/i18n/zh
 .PHONY: test lint generate-quick generate kafka-settings seeds baseline animation sequences preview-time worker-campaign capacity-campaign \
 	real-runs real-comparison real-score growth real-rates cpu-costs cpu-speed mutants bench archives translated dist
 
-# make test LONG=1 runs every test, as .ci/run does. EXHAUSTIVE=1 also runs the campaigns in full, as .ci/nightly does.
+# make test LONG=1 also runs the long tests, as .ci/run does. EXHAUSTIVE=1 also runs the campaigns in full, as .ci/nightly does.
 test:
 	MQSIM_LONG=$(LONG) MQSIM_EXHAUSTIVE=$(EXHAUSTIVE) go test -timeout 60m ./...
 
@@ -23,7 +23,7 @@ generate-quick:
 	go test ./cmd/internal/stored -run TestPageOfJSONKeys -update
 	go test ./cmd/dev/generate/translations -run TestCatalogue -update
 
-# Also rewrites every golden file and generated page, by running all tests. Read the diff.
+# Also rewrites every golden file and generated page, by running the long tests. Read the diff.
 generate: generate-quick
 	MQSIM_UPDATE=1 go test -timeout 40m ./...
 	go -C cmd/dev/accuracy/conformance test . -run TestPageOfRequests -update

@@ -14,7 +14,7 @@ import (
 
 var (
 	update     = flag.Bool("update", false, "rewrite golden files and generated pages; implies -long")
-	long       = flag.Bool("long", false, "run every test and every case of a table, not a sample of them")
+	long       = flag.Bool("long", false, "also run the long tests, and more cases of each table")
 	exhaustive = flag.Bool("exhaustive", false, "also run the campaigns in full; implies -long")
 )
 
