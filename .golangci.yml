@@ -3,6 +3,8 @@ version: "2"
 linters:
   default: standard
   enable: [gocyclo, lll, nolintlint]
+  exclusions:
+    generated: disable
   settings:
     gocyclo:
       min-complexity: 20

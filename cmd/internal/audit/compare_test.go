@@ -212,7 +212,7 @@ func TestOwnFixesPassTheGateAndPrintedLinesAcceptTheirReversal(t *testing.T) {
 		return audited(t, p, fixes)
 	}
 
-	for seed := range testflag.Size(3, 18) {
+	for seed := range testflag.Size(6, 18) {
 		t.Run(fmt.Sprint("seed=", seed), func(t *testing.T) {
 			d, grown := drawDeployment(seed)
 			base := examineFiles(t, d, maxFixes)

@@ -158,7 +158,7 @@ func TestFollowingTheFixesClosesTheLoop(t *testing.T) {
 	testflag.Long(t)
 	for name, d := range deployments() {
 		t.Run(name, func(t *testing.T) {
-			if name != "rabbitmq/compose" { // TestFindings has the fixes of each broker, and TestOwnFixesPassTheGate… follows them
+			if slices.Contains([]string{"kafka/native", "rocketmq/compose", "rabbitmq/native"}, name) { // CI takes one form of each broker
 				testflag.Campaign(t)
 			}
 			_, p := d.read(t)

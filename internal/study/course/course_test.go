@@ -15,7 +15,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/study"
 	"github.com/mqsim/mqsim/internal/study/course"
-	"github.com/mqsim/mqsim/internal/testutil/testflag"
+	_ "github.com/mqsim/mqsim/internal/testutil/testflag" // it makes the garbage collector run less often
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
@@ -60,7 +60,6 @@ func logSteps(t *testing.T, results []*result.Result) {
 func TestLessonsHold(t *testing.T) {
 	for _, l := range course.Lessons() {
 		t.Run(l.ID, func(t *testing.T) {
-			testflag.OneIn(t, 4)
 			t.Parallel()
 			results := run(t, l, l.SystemNames())
 			for _, res := range results {
