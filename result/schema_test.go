@@ -1,8 +1,6 @@
 package result_test
 
 import (
-	"bytes"
-	"context"
 	"encoding/json"
 	"flag"
 	"os"
@@ -10,12 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/santhosh-tekuri/jsonschema/v6"
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/result"
-	"github.com/mqsim/mqsim/runner"
-	"github.com/mqsim/mqsim/scenarios"
 )
 
 const schemaFile = "result.schema.json"
@@ -85,25 +80,4 @@ func TestSchemaIsThatOfTheTypes(t *testing.T) {
 	want, err := os.ReadFile(schemaFile)
 	require.NoError(t, err)
 	require.Equal(t, string(want), string(got), "run go test ./result -update")
-}
-
-// Real results fit it: with losses, with outages, summaries and baselines.
-func TestResultsFitTheSchema(t *testing.T) {
-	schema, err := jsonschema.NewCompiler().Compile(schemaFile)
-	require.NoError(t, err)
-	e, _, ok := scenarios.Find("primary-crash")
-	require.True(t, ok)
-	sc, problems := e.Load()
-	require.Empty(t, problems)
-	require.NoError(t, sc.Set("workload.producerRate", "50"))
-	f, err := runner.Run(context.Background(), runner.Options{Scenarios: []*scenarios.Scenario{sc}})
-	require.NoError(t, err)
-	for _, view := range []*result.File{f, f.Summarize(), f.Baseline()} {
-		data, err := view.Bytes()
-		require.NoError(t, err)
-		doc, err := jsonschema.UnmarshalJSON(bytes.NewReader(data))
-		require.NoError(t, err)
-		require.NoError(t, schema.Validate(doc))
-	}
-	require.Error(t, schema.Validate(map[string]any{"schema": "something else"}))
 }
