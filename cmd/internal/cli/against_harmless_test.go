@@ -53,7 +53,7 @@ func TestAnOperatorsFilesDoNotBlockItsCluster(t *testing.T) {
 }
 
 func TestABrokenTemplateIsTheOnlyProblem(t *testing.T) {
-	testflag.Campaign(t)
+	testflag.Long(t)
 	start := files{"Chart.yaml": "name: shop\nversion: 1.0.0\n", "values.yaml": "a: 1\n",
 		"templates/pool.yaml": strimziPool, "templates/kafka.yaml": strimziKafka}.
 		Replacing("requests: {cpu: 200m}", "limits: {cpu: 30m}")

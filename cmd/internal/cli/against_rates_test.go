@@ -132,7 +132,7 @@ func TestAFixCostsOnlyItsOwnFall(t *testing.T) {
 
 // The thresholds are those of examples/ci/github.yml. Another seed stands for any edit that only shifts the events.
 func TestAHarmlessEditRaisesNoAlertInTheHistory(t *testing.T) {
-	testflag.Campaign(t)
+	testflag.Long(t)
 	const scenario = "name: pay\nseed: 1\nduration: 30s\ndisk: {bandwidth: 1MB}\nworkload: {partitionsPerTopic: 6, producerRate: 10, messageSize: 10kB}\n" +
 		"systems: {kafka: {version: '4.1', producer: {acks: 1, linger.ms: 5}}}\nfaults: [{at: 5s, duration: 15s, action: power-loss, selector: primary}]\n"
 	t.Chdir(filetree.NewRepository(t, nil))

@@ -106,9 +106,6 @@ func TestFollowingTheVerdictJudgesTheFile(t *testing.T) {
 		". --profile prod":            {withProfile, "correlated", "none", `confirms`},
 	} {
 		t.Run(args, func(t *testing.T) {
-			if strings.HasPrefix(args, "main.tf") { // no file limits its CPUs, so its rates take long to measure
-				testflag.Campaign(t)
-			}
 			c.start = c.start.Replacing("hostname: mq\n", "hostname: mq\n    cpus: 0.02\n")
 			t.Chdir(filetree.NewRepository(t, c.start))
 			c.start.Replacing(c.old, c.text).Write(t, ".")

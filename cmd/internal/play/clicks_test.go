@@ -55,7 +55,7 @@ func nodeScript(t *testing.T, name string) func(t *testing.T, args ...string) st
 // TestEveryClick runs the logic of the front page in Node.js, against this engine. page/test/clicks.js has the properties.
 func TestEveryClick(t *testing.T) {
 	run := nodeScript(t, "clicks.js")
-	stride, plays := testflag.Size(5, 1), testflag.Size(1, 8) // a prime stride reaches each kind of action on some host
+	stride, plays := testflag.Size(5, 1), testflag.Size(1, 8)
 	if testflag.Quick() {
 		stride, plays = 23, 0
 	}

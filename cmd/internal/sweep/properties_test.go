@@ -136,7 +136,7 @@ func checkProperties(t *testing.T, sc *scenarios.Scenario, seeds int) {
 		t.Run(sys.Name+"/covered", func(t *testing.T) { checkCovered(t, runs, file) })
 		t.Run(sys.Name+"/fix", func(t *testing.T) {
 			testflag.Long(t) // the search for a fix takes longer than all else
-			if n > 0 {
+			if n > 0 && *propertyDraws == 0 {
 				testflag.Campaign(t)
 			}
 			if runs[0].EventsTotal > affordableEvents {
