@@ -67,3 +67,5 @@ func TestEveryClick(t *testing.T) {
 		})
 	}
 }
+
+func TestAnEditReplacesOnlyItsOwnSetting(t *testing.T) { nodeScript(t, "edits.js")(t) }
