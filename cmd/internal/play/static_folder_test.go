@@ -12,6 +12,8 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/repo"
 )
 
 func TestStaticSiteReplacesOnlyItsOwnFiles(t *testing.T) {
@@ -62,4 +64,9 @@ func TestCompressedEnginesOpenInABrowser(t *testing.T) {
 		require.NoError(t, err)
 		require.True(t, bytes.Equal(code, got))
 	}
+}
+
+// The release wrote the list of checksums for two stand-ins of a site's files, which take minutes to build.
+func TestSiteOfAnEarlierReleaseIsRecognised(t *testing.T) {
+	require.NoError(t, checkFolder(repo.Path("cmd/internal/stored/testdata/01bed2a0d/site"), []string{"index.html"}))
 }

@@ -41,7 +41,9 @@ func TestCasesMeanTheSame(t *testing.T) {
 }
 
 func TestComparisonAgainstARevisionKeepsItsKeys(t *testing.T) {
-	requireReadWhole(t, eighth+"compare-against.json", new(gate.Comparison))
+	for _, release := range []string{eighth, eleventh} {
+		requireReadWhole(t, release+"compare-against.json", new(gate.Comparison))
+	}
 }
 
 // Only the stored margins say how many replicas the cluster had.
@@ -74,15 +76,20 @@ func TestLinksWithActionsGiveTheSameScenario(t *testing.T) {
 		for (const l of links) l.link = await linkOf(translateActions(await requestOf(l.link)));
 		console.log(JSON.stringify(links));`
 
-	node := exec.CommandContext(t.Context(), "node", "--input-type=module", "--eval", translate)
+	requireLinksStay(t, runWithPageFiles(t, read(t, eighth+"action-links.json"), translate))
+}
+
+// runWithPageFiles returns what a script prints for an input. The script can import the modules of the web UI.
+func runWithPageFiles(t *testing.T, input []byte, script string) []byte {
+	node := exec.CommandContext(t.Context(), "node", "--input-type=module", "--eval", script)
 	if node.Err != nil && os.Getenv("CI") != "true" {
 		t.Skip("the page's code runs in Node.js, which this machine lacks")
 	}
-	node.Dir, node.Stdin, node.Stderr = t.TempDir(), bytes.NewReader(read(t, eighth+"action-links.json")), t.Output()
+	node.Dir, node.Stdin, node.Stderr = t.TempDir(), bytes.NewReader(input), t.Output()
 	require.NoError(t, os.CopyFS(node.Dir, page.Files()))
 	require.NoError(t, os.WriteFile(node.Dir+"/package.json", []byte(`{"type": "module"}`), 0o600))
 
-	links, err := node.Output()
+	out, err := node.Output()
 	require.NoError(t, err)
-	requireLinksStay(t, links)
+	return out
 }

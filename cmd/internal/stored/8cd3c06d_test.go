@@ -37,7 +37,7 @@ func TestLinksOfTheFrontPageGiveTheSameScenario(t *testing.T) {
 func TestLinksRunTheScenariosOfTheirRelease(t *testing.T) {
 	testflag.Long(t)
 	engine := play.New()
-	for release, edition := range map[string]int{seventh: 1, eighth: 2, ninth: 3, tenth: 4} {
+	for release, edition := range map[string]int{seventh: 1, eighth: 2, ninth: 3, tenth: 4, eleventh: 4} {
 		for name, then := range loadLibrary(t, unpack(t, release+"library.tar.gz"), &differences{}) {
 			answer, err := engine.Play(t.Context(), &play.Request{V: 1, Edition: edition, Scenario: name, Systems: []string{"none"}})
 			require.NoError(t, err)

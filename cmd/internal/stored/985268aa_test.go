@@ -33,5 +33,7 @@ func TestAcceptedChangesStayAccepted(t *testing.T) {
 
 // An unknown ID after audit --ignore is an error, so a renamed one would fail the user's job.
 func TestIgnoredIDsStay(t *testing.T) {
-	require.Subset(t, audit.IgnorableIDs(), strings.Fields(string(read(t, sixth+"ignore-ids.txt"))))
+	for _, release := range []string{sixth, eleventh} {
+		require.Subset(t, audit.IgnorableIDs(), strings.Fields(string(read(t, release+"ignore-ids.txt"))))
+	}
 }

@@ -32,7 +32,7 @@ import (
 const old = "testdata/efe7ec5/"
 
 // fullReleases are the folders, relative to old, that hold a library and a file of each of the first release's formats.
-var fullReleases = []string{"", third, fourth, fifth, sixth, seventh, eighth, ninth, tenth}
+var fullReleases = []string{"", third, fourth, fifth, sixth, seventh, eighth, ninth, tenth, eleventh}
 
 // storedSince returns the paths of a file in the release first, and in all later ones.
 func storedSince(first, name string) (files []string) {
@@ -299,7 +299,9 @@ func lacking(was, now any, place string) (out []string) {
 	case map[string]any:
 		n, _ := now.(map[string]any)
 		for _, key := range slices.Sorted(maps.Keys(w)) {
-			out = append(out, lacking(w[key], n[key], place+"."+key)...)
+			if key != "mqsim_checksum" { // it marks the file, and is no part of the content
+				out = append(out, lacking(w[key], n[key], place+"."+key)...)
+			}
 		}
 		return out
 	case []any:

@@ -57,6 +57,7 @@ func TestRecordingsReplay(t *testing.T) {
 		eighth + "kafka": "6ff479615c68f58b", eighth + "rabbitmq": "23d8a8f00c554912",
 		ninth + "kafka": "8bbc9fdb07f4deee", ninth + "rabbitmq": "ba657256cd49cddc",
 		tenth + "kafka": "0fe1c4becdb67589", tenth + "rabbitmq": "9cda3f302e365162",
+		eleventh + "kafka": "118d2427c518ab62", eleventh + "rabbitmq": "aa31a9e8f8b6ec84",
 	} {
 		file := filepath.Join(t.TempDir(), "report.json")
 		out, code := mqsim(t, "replay "+broker+".mqsim -f json -o "+file)
