@@ -117,34 +117,56 @@ func (c *Comparison) judgePairs(before, after []auditedCluster, pairs []int) (go
 	return gone, added
 }
 
-// judgeNewCluster fails the critical findings of a cluster that has no baseline. A scenario's systems are often unsafe on purpose, so with
-// compare --against only its expectations judge them.
+// judgeNewCluster fails the critical findings of a cluster that has no baseline, because it is new or its files had errors. A scenario's
+// systems are often unsafe on purpose, so with compare --against only its expectations judge them.
 func (c *Comparison) judgeNewCluster(now auditedCluster) {
-	if now.Source.IsRepaired {
-		c.reportRepair(now)
-		return
-	}
-
-	p, n := &clusterPair{Comparison: c, name: now.run(), now: &now}, len(now.Findings)
+	p := &clusterPair{Comparison: c, name: now.run(), now: &now}
 	c.clusters = append(c.clusters, p)
-	if now.isOfScenario() && now.Source.Path != "" {
-		return
-	}
 
-	for _, f := range now.Findings {
-		if f.Severity == auditrecord.Critical {
-			why := locate(i18n.Textf("the new cluster has a critical finding: %s", f.Title), f.Places...)
-			p.report(Problem{Class: Regression, Failures: []string{f.ID}, Why: why, at: cmp.Or(f.Places...).Short()}, nil)
+	isLeftToExpectations := now.isOfScenario() && now.Source.Path != ""
+	if !isLeftToExpectations {
+		p.reportCriticalFindings()
+	}
+	if !isLeftToExpectations || now.Source.IsRepaired {
+		p.declineNewCluster()
+	}
+}
+
+func (p *clusterPair) reportCriticalFindings() {
+	for _, f := range p.now.Findings {
+		if f.Severity != auditrecord.Critical {
+			continue
 		}
-	}
 
-	// Adding a cluster is an everyday change. A stored audit, though, may only lack its baseline by mistake.
+		why := i18n.Textf("the new cluster has a critical finding: %s", f.Title)
+		if p.now.Source.IsRepaired {
+			why = i18n.Textf("the repaired cluster has a critical finding: %s", f.Title)
+		}
+		p.report(Problem{Class: Regression, Failures: []string{f.ID}, Why: locate(why, f.Places...), at: cmp.Or(f.Places...).Short()}, nil)
+	}
+}
+
+// declineNewCluster says why a cluster was compared with nothing.
+func (p *clusterPair) declineNewCluster() {
+	source, n := p.now.Source, len(p.now.Findings)
+
+	// Adding or repairing a cluster is an everyday change. A stored audit, though, may only lack its baseline by mistake.
 	reason := notAudited
-	if now.Source.Path != "" && !slices.ContainsFunc(now.Reading.Unread, func(item auditrecord.Item) bool { return !item.Assumed }) {
+	isReadWhole := !slices.ContainsFunc(p.now.Reading.Unread, func(item auditrecord.Item) bool { return !item.Assumed })
+	if isReadWhole && (source.Path != "" || source.IsRepaired) {
 		reason = newCluster
 	}
+
 	why := i18n.Pluralf(n, "the cluster is new, and has %d finding", "the cluster is new, and has %d findings", n)
-	c.decline(p.name, reason, nil, why, p.name.exemption("new"))
+	switch {
+	case source.BesideRepair != "":
+		reason = notAudited
+		why = i18n.Textf("its files had errors, so the change of %s cannot be judged; repair them in a change of their own", source.BesideRepair)
+	case source.IsRepaired:
+		why = i18n.Pluralf(n, "its files had errors, so there is nothing to compare with; the cluster now has %d finding",
+			"its files had errors, so there is nothing to compare with; the cluster now has %d findings", n)
+	}
+	p.decline(p.name, reason, nil, why, p.name.exemption("new"))
 }
 
 // clusterPair is one cluster in both audits.
@@ -181,7 +203,8 @@ func (c *Comparison) judgeCluster(base, now auditedCluster) {
 		return
 	}
 	if p.repairsFile() {
-		c.reportRepair(now)
+		now.Source.IsRepaired = true
+		c.judgeNewCluster(now)
 		return
 	}
 	c.clusters = append(c.clusters, p)

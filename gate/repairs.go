@@ -9,7 +9,7 @@ import (
 	"github.com/mqsim/mqsim/internal/checker/impact"
 )
 
-// This file names what a change only uncovers or leaves to an assumption, and fails none of it.
+// This file finds what a change only uncovers, or leaves to an assumption.
 
 // assumed is the doubt about a change whose effect rests on something that no file states, and that both sides were given.
 const assumed Doubt = "assumed"
@@ -30,21 +30,6 @@ func (p *clusterPair) repairsFile() bool {
 		isNowRead := slices.ContainsFunc(p.now.Reading.Files, isFile) && len(p.now.findUnread(item)) == 0
 		return !item.Assumed && isFile(item.At.File) && isNowRead && !slices.ContainsFunc(p.base.Reading.Files, isFile)
 	})
-}
-
-// reportRepair names the findings of a cluster whose baseline could not be read. Its files may always have had them.
-func (c *Comparison) reportRepair(now auditedCluster) {
-	c.clusters = append(c.clusters, &clusterPair{Comparison: c, name: now.run(), now: &now})
-
-	if file := now.Source.BesideRepair; file != "" {
-		why := i18n.Textf("its files had errors, so the change of %s cannot be judged; repair them in a change of their own", file)
-		c.decline(now.run(), notAudited, nil, why, now.run().exemption("new"))
-		return
-	}
-
-	n := len(now.Findings)
-	c.decline(now.run(), newCluster, nil, i18n.Pluralf(n, "its files had errors, so there is nothing to compare with; the cluster now has %d finding",
-		"its files had errors, so there is nothing to compare with; the cluster now has %d findings", n))
 }
 
 // excuseSplits names the splits of a cluster that replaces a single server, and returns the other changes. The same failure took
