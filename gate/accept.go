@@ -40,6 +40,23 @@ func ParseAccepted(name, text string) (Accepted, error) {
 	return all, errors.Join(problems...)
 }
 
+// AddedSince returns the lines that an earlier version of the file lacks. One that is written once more counts again, so the
+// line that a report prints always works.
+func (a Accepted) AddedSince(earlier Accepted) (added Accepted) {
+	spent := map[string]int{}
+	for _, line := range earlier {
+		spent[line]++
+	}
+
+	for _, line := range a {
+		spent[line]--
+		if spent[line] < 0 {
+			added = append(added, line)
+		}
+	}
+	return added
+}
+
 // spellLine returns a line about a scenario that ParseAccepted reads back unchanged.
 func spellLine(scenario, rest string) string {
 	return strings.Join(strings.Fields(strings.ReplaceAll(scenario+" "+rest, "#", "%23")), " ")
@@ -84,7 +101,7 @@ func (c *Comparison) Enforce(accepted Accepted, failOnLoss bool) {
 
 	c.Missing = slices.DeleteFunc(c.Missing, func(r Run) bool { return isListed(r.removal()) })
 	for i := range c.NotJudged {
-		if n := &c.NotJudged[i]; n.isRisk() || n.Reason == notAudited {
+		if n := &c.NotJudged[i]; n.isRisk() || n.leavesIncomplete() {
 			n.acceptance = slices.DeleteFunc(n.acceptance, isListed)
 			n.Accepted = len(n.acceptance) == 0
 			n.fails = failOnLoss && n.Reason == AllowsLoss && !n.Accepted
@@ -105,6 +122,13 @@ func (c *Comparison) Enforce(accepted Accepted, failOnLoss bool) {
 	}
 	c.tabulate()
 	c.conclude(c.regressed(), "regression")
+}
+
+// RequireSimulated lets a changed setting that is not simulated leave the comparison incomplete. Call it before Enforce, which can accept that.
+func (c *Comparison) RequireSimulated() {
+	for i := range c.NotJudged {
+		c.NotJudged[i].needsApproval = c.NotJudged[i].Reason == NotSimulated
+	}
 }
 
 // worsening is a system whose figures or verdict fail.
@@ -145,7 +169,7 @@ func (c *Comparison) acceptances() (lines []string) {
 	}
 
 	for _, n := range c.NotJudged {
-		if n.fails || n.Reason == notAudited {
+		if n.fails || n.leavesIncomplete() {
 			lines = append(lines, n.acceptance...)
 		}
 	}

@@ -94,6 +94,6 @@ func (c *Comparison) foldDoubts() []NotJudged {
 		}
 	}
 
-	unaudited := slices.DeleteFunc(slices.Clone(list), func(n NotJudged) bool { return n.Reason != notAudited })
-	return append(unaudited, slices.DeleteFunc(list, func(n NotJudged) bool { return n.Reason == notAudited })...)
+	decisive := slices.DeleteFunc(slices.Clone(list), func(n NotJudged) bool { return !n.leavesIncomplete() })
+	return append(decisive, slices.DeleteFunc(list, NotJudged.leavesIncomplete)...)
 }

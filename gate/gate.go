@@ -300,7 +300,7 @@ func (c *Comparison) conclude(fails bool, failure string) {
 		c.Verdict = "incomparable"
 	case fails:
 		c.Verdict = failure
-	case c.countDoubts(notAudited) > 0:
+	case slices.ContainsFunc(c.NotJudged, func(n NotJudged) bool { return n.leavesIncomplete() && !n.Accepted }):
 		c.Verdict = "incomplete"
 	default:
 		c.Verdict = "ok"

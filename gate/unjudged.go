@@ -41,9 +41,10 @@ type NotJudged struct {
 	// Accepted is set if the file of --accept lists it. That can be a setting that allows a loss, or what was not audited.
 	Accepted bool `json:"accepted,omitempty"`
 
-	acceptance []string // the lines of Accepted that it lacks
-	fails      bool
-	at         string // see Run.at
+	acceptance    []string // the lines of Accepted that it lacks
+	fails         bool
+	needsApproval bool   // see RequireSimulated
+	at            string // see Run.at
 	// parent is set if it stands for some cases of that scenario; see foldDoubts.
 	parent string
 	cases  int
@@ -74,6 +75,9 @@ func (c *Comparison) notJudged(w weight) []NotJudged {
 
 // isRisk reports whether it is about a setting that the file of --accept can list.
 func (n NotJudged) isRisk() bool { return n.Reason == AllowsLoss || n.Reason == AllowsDuplicates }
+
+// leavesIncomplete reports whether it makes the verdict incomplete, unless it is accepted.
+func (n NotJudged) leavesIncomplete() bool { return n.Reason == notAudited || n.needsApproval }
 
 // newLosses counts the changes that newly allow a loss and are not accepted.
 func (c *Comparison) newLosses() int { return c.countDoubts(AllowsLoss) }

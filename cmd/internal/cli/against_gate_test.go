@@ -83,6 +83,38 @@ func TestALineAcceptsOnlyItsOwnEnvironment(t *testing.T) {
 	requireGate(t, "HEAD .", codeOK, "accepted")
 }
 
+func TestALineApprovesOnlyTheChangeThatAddsIt(t *testing.T) {
+	t.Chdir(filetree.NewRepository(t, files{"compose.yml": withVolume, ".gitignore": "generated.txt\n"}))
+	files{"compose.yml": withoutVolume}.Write(t, ".")
+	lines := acceptPrinted(t, requireGate(t, "HEAD compose.yml", codeFail, "no volume"))
+	requireGate(t, "HEAD compose.yml", codeOK, "accepted")
+
+	files{"compose.yml": withVolume}.Write(t, ".")
+	filetree.CommitAll(t, ".")
+	files{"compose.yml": withoutVolume}.Write(t, ".")
+	requireGate(t, "HEAD compose.yml", codeFail, "no volume")
+	files{compare.DefaultAcceptFile: "# reworded\n  " + lines}.Write(t, ".")
+	requireGate(t, "HEAD compose.yml", codeFail, "no volume")
+
+	files{"generated.txt": lines}.Write(t, ".")
+	requireGate(t, "HEAD compose.yml --accept generated.txt", codeOK, "accepted")
+	files{compare.DefaultAcceptFile: lines + lines}.Write(t, ".")
+	requireGate(t, "HEAD compose.yml", codeOK, "accepted")
+}
+
+func TestAnUnsimulatedChangeCanFail(t *testing.T) {
+	const strict = "HEAD server.properties --nodes 3 --fail-on-unsimulated"
+	start := files{"server.properties": "broker.id=1\nzookeeper.connect=zk:2181\nmax.connections=5000\n"}
+	t.Chdir(filetree.NewRepository(t, start))
+	requireGate(t, strict, codeOK, "^OK")
+
+	start.Replacing("5000", "5").Write(t, ".")
+	requireGate(t, "HEAD server.properties --nodes 3", codeOK, "^OK")
+	requireGate(t, strict+" --fail-on-incomplete=false", codeUsage, "cannot be combined")
+	require.Contains(t, acceptPrinted(t, requireGate(t, strict, codeFail, `^INCOMPLETE.*\n.*max.connections 5000 -> 5`)), "max.connections=5")
+	requireGate(t, strict, codeOK, "accepted")
+}
+
 func TestWhatWasNotReadCountsOnlyIfItChanges(t *testing.T) {
 	const (
 		service = "services:\n  mq:\n    image: acme/rabbitmq:4.1\n    environment:\n      TZ: UTC\n      RABBITMQ_MAGIC: |\n        one\n" +

@@ -71,9 +71,11 @@ func (a *app) compareCommand() *cobra.Command {
 	fs.BoolVar(&o.changed, "changed", false, a.say("also compare scenarios that were edited since the baseline, instead of exiting with 2"))
 	fs.BoolVar(&o.rules.FailOnLoss, "fail-on-loss", true, a.say("exit with 1 if a changed setting newly allows a loss, even if no run loses a message"))
 	fs.BoolVar(&o.failOnIncomplete, "fail-on-incomplete", true, a.say("exit with 1 if the verdict is INCOMPLETE, as for a changed file that was not read"))
+	fs.BoolVar(&o.rules.FailOnUnsimulated, "fail-on-unsimulated", false, a.say("make the verdict INCOMPLETE if a changed setting is not simulated"))
 	fs.StringVar(&o.rules.AcceptFile, "accept", "", a.say("accept the losses and removed systems that `FILE` lists, if it exists"))
 	fs.BoolVar(&o.exact, "exact", false, a.say("exit with 1 if any trace, verdict or metric differs, or a run is new or missing"))
 	c.MarkFlagsMutuallyExclusive("against", "exact")
+	c.MarkFlagsMutuallyExclusive("fail-on-unsimulated", "exact")
 	return c
 }
 
@@ -95,6 +97,9 @@ func (a *app) compare(c *cobra.Command, paths []string, o *compareOptions) (err 
 	}
 	if o.exact && (c.Flags().Changed("fail-on-loss") || o.rules.AcceptFile != "") {
 		return usage("--exact allows no difference, so it cannot be combined with --fail-on-loss or --accept")
+	}
+	if o.rules.FailOnUnsimulated && !o.failOnIncomplete {
+		return usage("--fail-on-unsimulated makes the verdict INCOMPLETE, so it cannot be combined with --fail-on-incomplete=false")
 	}
 	o.rules.Budgets, err = rulesOf(o.percent, o.budgets)
 	if err != nil {

@@ -33,7 +33,7 @@ var flagPurposes = map[string][]struct {
 	},
 	"compare": {
 		{"What to compare:", "against changed exact"},
-		{"What fails the check:", "accept budget max-regress fail-on-loss fail-on-incomplete"},
+		{"What fails the check:", "accept budget max-regress fail-on-loss fail-on-incomplete fail-on-unsimulated"},
 		{"Output:", "verbose format output out force"},
 		{"With --against, as for audit:", "nodes version copies acks set ignore profile chart root seeds rate jobs quiet"},
 		{"Resources:", "no-limit"},

@@ -75,7 +75,7 @@ func Read(ctx context.Context, opt Options) (*Change, error) {
 	}
 
 	ch := &Change{opt: opt, tree: tree}
-	ch.accepted, err = opt.readAccepted(cmp.Or(opt.AcceptFile, findAccepted(tree)))
+	ch.accepted, err = opt.readAddedLines(tree)
 	err = errors.Join(err, ch.readSides())
 	if err != nil {
 		return nil, cmp.Or(ctx.Err(), err)
@@ -115,7 +115,7 @@ func (ch *Change) Judge(ctx context.Context) (*Outcome, error) {
 	}
 	out.Notes = meter.notes
 
-	out.Enforce(ch.accepted, ch.opt.FailOnLoss)
+	ch.opt.enforce(out.Comparison, ch.accepted)
 	out.RequirePass(out.Results)
 	return out, nil
 }

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 
 	"github.com/mqsim/mqsim/cmd/internal/compare/git"
+	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/cmd/internal/importer/inputs"
 	"github.com/mqsim/mqsim/gate"
 	"github.com/mqsim/mqsim/internal/base/outfile"
@@ -18,6 +19,8 @@ type Rules struct {
 	Budgets []gate.Budget
 	// FailOnLoss fails a changed setting that newly allows a loss, even if no run loses a message.
 	FailOnLoss bool
+	// FailOnUnsimulated makes the verdict incomplete if a changed setting is not simulated.
+	FailOnUnsimulated bool
 	// AcceptFile lists the accepted changes. For a revision, its default is DefaultAcceptFile.
 	AcceptFile string
 	// Files is told of each file that is read, so that no report replaces it.
@@ -50,4 +53,29 @@ func (r *Rules) readAccepted(name string) (gate.Accepted, error) {
 		return nil, refuse("%w", err)
 	}
 	return accepted, nil
+}
+
+// readAddedLines returns the lines that the change adds to the file of --accept. The others have approved earlier changes.
+func (r *Rules) readAddedLines(tree *git.Tree) (gate.Accepted, error) {
+	name := cmp.Or(r.AcceptFile, findAccepted(tree))
+	accepted, err := r.readAccepted(name)
+	if len(accepted) == 0 {
+		return nil, err
+	}
+
+	former, outsideGit := tree.Locate(name)
+	if outsideGit != nil { // the job has made the file for this change
+		return accepted, nil
+	}
+	data, _ := tree.Overlay(importer.Options{Open: os.ReadFile}).Open(former) // the revision may lack it; tree.Err has a failure of git
+	earlier, _ := gate.ParseAccepted(former, string(textfile.Decode(data)))   // the change may repair a line
+	return accepted.AddedSince(earlier), nil
+}
+
+// enforce decides the verdict by the rules.
+func (r *Rules) enforce(c *gate.Comparison, accepted gate.Accepted) {
+	if r.FailOnUnsimulated {
+		c.RequireSimulated()
+	}
+	c.Enforce(accepted, r.FailOnLoss)
 }

@@ -97,6 +97,6 @@ func Stored(o StoredOptions) (c *gate.Comparison, _ error) {
 		}
 	}
 
-	c.Enforce(accepted, o.FailOnLoss)
+	o.enforce(c, accepted)
 	return c, nil
 }
