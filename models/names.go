@@ -1,9 +1,12 @@
 package models
 
 import (
+	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/base/credential"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/lazyregexp"
 )
 
 // Names are settings of a manual by the section that has them: one a word, a * at its end for any rest.
@@ -32,6 +35,28 @@ func (t *Table) GoneWith(name string) string { return t.Gone[name] }
 func (t *Table) Knows(s Section, name string) bool {
 	return t.Find(s, name) != nil || t.Idle.Has(s, name) || t.Instead[name] != ""
 }
+
+// IsShowable reports whether the value of a setting is known to be harmless, so that reports and recordings may repeat it. That needs
+// the exact name, because plug-ins keep their credentials in open families such as confluent.*. Of those, numbers and switches are shown.
+func (t *Table) IsShowable(name, value string) bool {
+	switch {
+	case credential.IsSetting(name, value):
+		return false
+	case len(t.SectionsOf(name)) > 0 || t.Instead[name] != "":
+		return true
+	case t.AccessFamily(name) != "":
+		return false
+	}
+
+	for s := range NumSections {
+		if t.Idle.Has(s, name) && (numberOrSwitch.MatchString(value) || slices.Contains(t.Idle.Words(s), name)) {
+			return true
+		}
+	}
+	return false
+}
+
+var numberOrSwitch = lazyregexp.New(`^(-?[\d.]+|true|false)$`)
 
 // Unsimulated reports whether a setting has no effect here, although that value can change the outcome on a real
 // cluster. It is true of a name that the table does not know.

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/base/credential"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
@@ -29,7 +28,7 @@ func (s *Scenario) Caveats(sys *System) (caveats []result.Text) {
 		list := &behaviour
 		if family := sys.Table.AccessFamily(name); family != "" {
 			list, name = &access, family
-		} else if plainValue.MatchString(value) && value != credential.Redacted {
+		} else if plainValue.MatchString(value) && sys.Table.IsShowable(name, value) {
 			name += "=" + value
 		}
 		if !slices.Contains(*list, name) {

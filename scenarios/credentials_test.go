@@ -1,6 +1,7 @@
 package scenarios
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
@@ -14,7 +15,7 @@ import (
 func TestNoSimulatedSettingIsNamedLikeACredential(t *testing.T) {
 	for _, table := range tables() {
 		for _, setting := range slices.Concat(table.Settings, table.Topology) {
-			assert.False(t, credential.IsName(setting.Name), setting.Name)
+			assert.False(t, credential.IsSetting(setting.Name, ""), setting.Name)
 		}
 	}
 }
@@ -97,4 +98,17 @@ cases:
 func TestAMalformedVariationQuotesNoCredential(t *testing.T) {
 	_, err := ParseVariation("broker.default_pass=hunter2")
 	require.ErrorContains(t, err, "default_pass=REDACTED")
+}
+
+func TestOnlyAHarmlessValueIsRepeated(t *testing.T) {
+	const broker = "{ssl.keystore.pwd: hunter2, confluent.tier.pwd: hunter2, confluent.tier.threads: 4, compression.type: lz4}"
+	text := []byte(zoned + `systems: {kafka: {version: "4.1", broker: ` + broker + `, hosts: {broker-1: {confluent.own.pwd: hunter2}}}}`)
+	s, problems := Load("s.yaml", text)
+	require.Empty(t, problems.String())
+
+	assert.NotContains(t, fmt.Sprint(s.Keys(), s.Caveats(s.Systems[0])), "hunter2")
+	assert.Subset(t, s.Keys(), map[string]string{
+		"kafka.broker.confluent.tier.pwd": "…", "kafka.broker.confluent.tier.threads": "4", "kafka.broker.compression.type": "lz4",
+	})
+	assert.Contains(t, string(WithoutCredentials(text)), "ssl.keystore.pwd: REDACTED")
 }

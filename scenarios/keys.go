@@ -40,7 +40,27 @@ func (s *Scenario) Keys() map[string]string {
 		}
 	}
 	maps.DeleteFunc(out, credential.IsAt)
+	s.hideValues(out)
 	return out
+}
+
+// hiddenValue stands for a value that is not known to be harmless.
+const hiddenValue = "…"
+
+// hideValues replaces the values of the settings that a report may not show.
+func (s *Scenario) hideValues(keys keyTable) {
+	isHidden := map[string]bool{}
+	for _, sys := range s.Systems {
+		s.visitSettings(sys, func(_ models.Section, e models.Entry) {
+			isHidden[e.Name] = isHidden[e.Name] || !sys.Table.IsShowable(e.Name, e.Value)
+		})
+	}
+
+	for key := range keys {
+		if isHidden[credential.SettingAt(key)] {
+			keys[key] = hiddenValue
+		}
+	}
 }
 
 type keyTable map[string]string

@@ -127,7 +127,7 @@ func (c Command) String() string {
 	words := append([]string{c.Do}, c.Hosts...)
 	for _, key := range slices.Sorted(maps.Keys(c.With)) {
 		value := c.With[key]
-		if isSetting(key) && credential.Is(key, value) {
+		if isSetting(key) && credential.IsSetting(key, value) {
 			value = credential.Redacted
 		}
 		words = append(words, key+"="+value)

@@ -143,6 +143,47 @@ func TestARecordingHasNoRocketMQSignature(t *testing.T) {
 	})
 }
 
+func TestARecordingHasNoSensitiveKafkaSetting(t *testing.T) {
+	const broker, password = kmsg.ConfigResourceTypeBroker, "listener.name.ssl.ssl.keystore.password"
+	recording := recordLogins(t, Options{Model: "kafka"}, func(s *Server) {
+		c := dial(t, s.Bootstrap())
+		c.ask(&kmsg.AlterConfigsRequest{Version: 2, Resources: []kmsg.AlterConfigsRequestResource{
+			{ResourceType: broker, ResourceName: "1", Configs: []kmsg.AlterConfigsRequestResourceConfig{{Name: "my.plugin.pwd", Value: new("hunter2-a")}}},
+		}})
+		c.ask(&kmsg.IncrementalAlterConfigsRequest{Resources: []kmsg.IncrementalAlterConfigsRequestResource{
+			{ResourceType: broker, ResourceName: "1", Configs: []kmsg.IncrementalAlterConfigsRequestResourceConfig{
+				{Name: password, Value: new("hunter2-b")}, {Name: "log.retention.ms", Value: new("7654321")},
+			}},
+		}})
+		c.ask(&kmsg.CreateTopicsRequest{Version: 5, Topics: []kmsg.CreateTopicsRequestTopic{
+			{Topic: "a", NumPartitions: 1, ReplicationFactor: 1, Configs: []kmsg.CreateTopicsRequestTopicConfig{{Name: "tier.pwd", Value: new("hunter2-c")}}},
+		}})
+
+		described := c.ask(&kmsg.DescribeConfigsRequest{Version: 2, IncludeSynonyms: true, Resources: []kmsg.DescribeConfigsRequestResource{
+			{ResourceType: broker, ResourceName: "1", ConfigNames: []string{"my.plugin.pwd"}},
+		}}).(*kmsg.DescribeConfigsResponse)
+		require.Equal(t, "hunter2-a", *described.Resources[0].Configs[0].Value)
+		c.ask(&kmsg.MetadataRequest{Version: 4})
+	})
+	assert.Contains(t, recording, "7654321")
+}
+
+func TestARecordingHasNoSensitiveRocketMQSetting(t *testing.T) {
+	recording := recordLogins(t, Options{Model: "rocketmq"}, func(s *Server) {
+		addresses := s.Addresses()
+		c := dial(t, addresses[len(addresses)-1])
+		for _, q := range [][2]string{
+			{"25", "objectStoreSecretKey=hunter2\nsocksProxyConfig=hunter2\n# hunter2\nmyPwd hunter2\n"}, {"25", "syncFlushTimeout=7654\n"},
+			{"25", "enablePropertyFilter=true\nautoCreateSubscriptionGroup=false\n"}, {"3001", `{"password":"hunter2"}`},
+		} {
+			header := `{"code":` + q[0] + `,"language":"GO"}`
+			_, ok := c.exchangeFrames(append(binary.BigEndian.AppendUint32(nil, uint32(len(header))), header+q[1]...))
+			require.True(t, ok)
+		}
+	})
+	assert.Contains(t, recording, "syncFlushTimeout=7654")
+}
+
 func TestAFaultLeavesNoPassword(t *testing.T) {
 	recordLogins(t, Options{Model: "kafka"}, func(s *Server) {
 		order := func(text string) error {

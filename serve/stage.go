@@ -19,14 +19,14 @@ import (
 )
 
 // revision is that of the recordings that this build writes.
-const revision = 6
+const revision = 7
 
 // head says what a session serves. Equal heads and equal inputs give equal sessions.
 type head struct {
 	// Revision is 0 in recordings from before faults had keys (see legacySpec), and below 2 in those from before
 	// new topics were usable at once (see gateway.Options.Legacy). Below 3, an optional fault without effect is invalid.
 	// Below 4, a fault cannot name a client that has yet to connect. Below 5, Kafka offers no Fetch with topic IDs.
-	// Below 6, the head and the frames have passwords.
+	// Below 6, the head and the frames have passwords. Below 7, the frames have the values of all settings.
 	Revision int      `json:"revision,omitempty"`
 	Engine   string   `json:"engine"`
 	Gateways string   `json:"gateways,omitempty"`
@@ -132,6 +132,7 @@ func (h *head) enter(live *runner.Live, out gateway.Sink, lang string, log func(
 		Users: h.Users, VHosts: h.VHosts, Settings: gatewaySettings(h.Set), MayLose: s.mayLose(), Legacy: h.Revision < 2, FetchByName: h.Revision < 5}
 	_, isReplay := out.(*player)
 	opt.Redacted = isReplay && h.Revision >= 6
+	opt.ClearSettings = h.Revision < 7
 	if h.Revision > 0 {
 		opt.NewClient = live.Faults().Adopt
 	}

@@ -68,6 +68,8 @@ type Options struct {
 	FetchByName bool
 	// Redacted: it replays a recording whose frames have passed a Redactor.
 	Redacted bool
+	// ClearSettings: it replays a recording from before the values of sensitive settings were left out.
+	ClearSettings bool
 }
 
 // Door is a port of a simulated server that outside clients can reach.

@@ -156,3 +156,17 @@ func TestARecordingWithLoginsStillReplays(t *testing.T) {
 	require.Contains(t, printed, "0 messages acknowledged")
 	require.NotContains(t, printed, "ends early")
 }
+
+func TestAChangeShowsOnlyHarmlessValues(t *testing.T) {
+	start := files{"server.properties": "broker.id=1\nzookeeper.connect=zk:2181\nmax.connections=5000\n" +
+		"ssl.keystore.pwd=hunter2-old\nconfluent.tier.pwd=hunter2-old\nmy.plugin.pin=7341\nsecurity.inter.broker.protocol=PLAINTEXT\n"}
+	t.Chdir(filetree.NewRepository(t, start))
+	start.Replacing("5000", "5", "-old", "-new", "7341", "7342", "PLAINTEXT", "SASL_SSL").Write(t, ".")
+
+	for _, format := range slices.Concat(gate.Formats, []string{"junit", "verdict-markdown"}) {
+		code, printed := runInAction("compare -v --against HEAD server.properties --nodes 3 --fail-on-unsimulated -f " + format)
+		require.Equal(t, codeFail, code, printed)
+		assert.NotRegexp(t, `hunter2|\b734[12]\b|SASL_SSL`, printed, format)
+		assert.Contains(t, printed, "5000", format)
+	}
+}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 // Redacted stands in the place of a credential.
@@ -21,12 +22,15 @@ var (
 	// exactWords do so in this case only. In camel case, "useR" begins another word, as in useReentrantLock.
 	exactWords = strings.Fields("user User USER")
 	endings    = strings.Fields(".key .pem jaas.config oauthbearer.config user.info")
+	// families mark all settings of TLS, SASL or authentication, as a whole word of their names. Plug-ins add to those freely.
+	families = strings.Fields("ssl tls sasl oauth oauth2 auth")
 )
 
 var (
 	// nameEnd finds the names of IsName within a text. secretEnd leaves out those of users, which are common in routing keys.
 	secretEnd = `(?i:` + anyOf(words) + `)[\w-]*`
 	nameEnd   = `(?:` + secretEnd + `|(?:` + anyOf(exactWords) + `)[\w-]*|` + anyOf(endings) + `)`
+	inFamily  = `\b(?:` + anyOf(families) + `)[._][\w.-]*`
 
 	// embedded is a credential within the value of another setting. A bare colon is not enough: password:reset is a routing key.
 	embedded = strings.Join([]string{
@@ -37,10 +41,10 @@ var (
 	}, "|")
 
 	// Every match of embeddedValue and of mention has one of the clues, in some case.
-	clues = slices.Concat(words, endings, strings.Fields("user :// key= sig= signature= authorization"))
+	clues = slices.Concat(words, endings, families, strings.Fields("user :// key= sig= signature="))
 
 	embeddedValue = lazyregexp.New(embedded)
-	mention       = lazyregexp.New(nameEnd + `["']?\s*[:=：]|(?m:^\s*[\w.-]*` + secretEnd + `[ \t]+\S+\s*$)|` + embedded)
+	mention       = lazyregexp.New(`(?:` + nameEnd + `|` + inFamily + `)["']?\s*[:=：]|(?m:^\s*[\w.-]*` + secretEnd + `[ \t]+\S+\s*$)|` + embedded)
 	assignment    = lazyregexp.New(`(` + nameEnd + `(?:\s*=\s*|[:：]))(?:\\?"[^"]+"|[^\s"]+)`)
 	property      = lazyregexp.New(`(?s)(` + nameEnd + `\s*[\s=]).+`)
 
@@ -65,6 +69,12 @@ func IsName(name string) bool {
 func Is(name, value string) bool {
 	mayEmbed := strings.ContainsAny(value, "=: \t")
 	return value == Redacted || IsName(name) || (mayEmbed && hasClue(value) && embeddedValue.MatchString(withoutProse(value)))
+}
+
+// IsSetting is Is for the name of a setting without any path. It also holds for every setting of TLS, SASL or authentication.
+func IsSetting(name, value string) bool {
+	words := strings.FieldsFunc(name, func(r rune) bool { return r == '.' || r == '_' })
+	return Is(name, value) || (len(words) > 1 && sliceutil.Overlap(words, families))
 }
 
 // IsMentioned reports whether a text may hold a credential, also in a comment or in a line that cannot be parsed.

@@ -80,3 +80,13 @@ func TestProseIsNoMention(t *testing.T) {
 		assert.True(t, IsMentioned(text), text)
 	}
 }
+
+func TestEverySettingOfAFamilyIsHidden(t *testing.T) {
+	for _, path := range strings.Fields(`kafka.broker.ssl.keystore.pwd kafka.hosts.broker-1.listener.name.a.sasl.x streams[0].producers[0].ssl.x
+		rabbitmq.broker.ssl_options.pwd rabbitmq.broker.auth_ldap.dn_lookup_bind`) {
+		assert.Equal(t, path+"=REDACTED", RedactArgument(path+"=a"))
+	}
+	for _, path := range strings.Fields("ssl.producer.acks streams.auth.topic.retention.ms kafka.network.tls") {
+		assert.False(t, IsAt(path, "1"), path)
+	}
+}

@@ -60,8 +60,24 @@ func placeAt(path string) place {
 
 // IsAt reports whether a value of a scenario is a credential, or stands for one. path is its key as --set takes it.
 func IsAt(path, value string) bool {
-	parent := path[:max(strings.LastIndexByte(path, '.'), 0)]
-	return placeAt(parent) == inSettings && Is(path, value)
+	name := SettingAt(path)
+	return name != "" && IsSetting(name, value)
+}
+
+// SettingAt returns the name of the setting at such a path, or "" if the path leads to none.
+func SettingAt(path string) string {
+	for end := range len(path) {
+		if path[end] != '.' || placeAt(path[:end]) != inSettings {
+			continue
+		}
+
+		name := path[end+1:]
+		if _, own, hasHost := strings.Cut(name, "."); hasHost && strings.HasSuffix(path[:end], ".hosts") {
+			return own
+		}
+		return name
+	}
+	return ""
 }
 
 // RedactYAML replaces the credentials in a scenario, or in its value at a path. It reports whether there were any. An anchor outside
@@ -144,7 +160,7 @@ func (r *redactor) walk(n *yaml.Node, at place) {
 		case at == inLanguage && strings.HasPrefix(key.Value, "x-"): // its anchors are visited where they are used
 		case at != inSettings || !isValue:
 			r.walk(value, at.below(key.Value))
-		case Is(key.Value, text):
+		case IsSetting(key.Value, text):
 			n.Content[i+1] = &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: Redacted, Line: value.Line, Column: value.Column}
 			r.found = true
 		}

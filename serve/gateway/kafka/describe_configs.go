@@ -34,6 +34,6 @@ func (k *call) describeConfigs(q *kmsg.DescribeConfigsRequest) {
 			}
 			r.Resources = append(r.Resources, item)
 		}
-		k.answer(r)
+		k.answerWithSettings(r)
 	})
 }

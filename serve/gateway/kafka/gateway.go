@@ -5,7 +5,7 @@
 //	call.go         a request from its frame to its response; header.go decodes frames, encode.go encodes them
 //	names.go        topics as clients and as the cluster name them
 //	configs.go      the settings of topics and brokers
-//	redact.go       logins as they are recorded
+//	redact.go       logins and settings as they are recorded
 //	codecs.go       compression
 //	subscribers.go  which group a client reads for
 //	account.go      what clients sent and received; history.go passes it to the checker
@@ -77,16 +77,17 @@ type Gateway struct {
 	protocolTypes map[string]string // of groups; none for one that has only committed offsets
 	subscriptions map[groupMember]subscription
 
-	redacted    bool // see gateway.Options
-	users       map[string]string
-	credentials map[scramUser]scram.StoredCredentials
+	clearSettings bool // see gateway.Options
+	redacted      bool // see gateway.Options
+	users         map[string]string
+	credentials   map[scramUser]scram.StoredCredentials
 }
 
 var _ gateway.Gateway = (*Gateway)(nil)
 
 // New makes the gateway of a cluster that was told to Admit clients.
 func New(w *sim.World, c *model.Cluster, opt gateway.Options, out gateway.Sink) *Gateway {
-	g := &Gateway{c: c, apis: offered(c), legacy: opt.Legacy, names: newNames(), creating: map[string]*conn{},
+	g := &Gateway{c: c, apis: offered(c), legacy: opt.Legacy, clearSettings: opt.ClearSettings, names: newNames(), creating: map[string]*conn{},
 		trimmed: map[wire.TopicPartition]int64{}, settings: opt.Settings, topicConfigs: map[string]map[string]string{},
 		brokerConfig: map[string]map[string]string{}, rules: map[string]*topicRules{}, protocolTypes: map[string]string{},
 		subscriptions: map[groupMember]subscription{}, redacted: opt.Redacted, users: opt.Users, credentials: map[scramUser]scram.StoredCredentials{}}

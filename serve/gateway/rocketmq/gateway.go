@@ -2,7 +2,7 @@
 // protocol, see package gateway.
 //
 //	command.go       the encoding of commands
-//	redact.go        signed commands as they are recorded
+//	redact.go        signed commands and settings as they are recorded
 //	gateway.go       connections and responses
 //	requests.go      the table of served requests
 //	names.go         which client a connection belongs to

@@ -12,6 +12,7 @@ import (
 const (
 	sendMessage               = 10
 	pullMessage               = 11
+	updateBrokerConfig        = 25
 	getMaxOffset              = 30
 	heartBeat                 = 34
 	unregisterClient          = 35
@@ -54,7 +55,7 @@ var handlers = []handler{
 	{15, "UPDATE_CONSUMER_OFFSET", (*call).updateOffset, "consumerGroup topic queueId", 0},
 	{17, "UPDATE_AND_CREATE_TOPIC", (*call).createTopic, "topic readQueueNums writeQueueNums perm", 0},
 	{21, "GET_ALL_TOPIC_CONFIG", (*call).allTopics, "", recent},
-	{25, "UPDATE_BROKER_CONFIG", (*call).updateBrokerConfig, "", recent},
+	{updateBrokerConfig, "UPDATE_BROKER_CONFIG", (*call).updateBrokerConfig, "", recent},
 	{26, "GET_BROKER_CONFIG", (*call).brokerConfig, "", recent},
 	{28, "GET_BROKER_RUNTIME_INFO", (*call).brokerStatus, "", 0},
 	{29, "SEARCH_OFFSET_BY_TIMESTAMP", (*call).searchOffset, "topic queueId timestamp", 0},

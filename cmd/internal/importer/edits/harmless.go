@@ -47,14 +47,17 @@ func (e *Entry) IsHarmless(model string) bool {
 
 func isHarmlessKey(key string) bool { return harmless.MatchString(key) && !lookalike.MatchString(key) }
 
-// isSetting reports whether the product has a setting of the entry's name, or the one for which a variable of that name stands.
-func (e *Entry) isSetting(model string) bool {
-	name := e.Name()
-	if rest, isVariable := strings.CutPrefix(name, "KAFKA_"); isVariable {
-		name = product.SettingName(strings.TrimPrefix(rest, "CFG_"))
+// settingName returns the entry's name, or that of the setting for which a variable of that name stands.
+func (e *Entry) settingName() string {
+	if rest, isVariable := strings.CutPrefix(e.Name(), "KAFKA_"); isVariable {
+		return product.SettingName(strings.TrimPrefix(rest, "CFG_"))
 	}
+	return e.Name()
+}
 
-	table := product.Tables()[model]
+// isSetting reports whether the entry is a setting of the product.
+func (e *Entry) isSetting(model string) bool {
+	name, table := e.settingName(), product.Tables()[model]
 	return slices.ContainsFunc([]models.Section{models.Broker, models.Topic, models.Queue, models.Policy}, func(s models.Section) bool {
 		return table.Knows(s, name)
 	})
@@ -66,23 +69,20 @@ func (e *Entry) IsSecret() bool {
 	return isInSecret || credential.Is(e.Name(), e.Value) || slices.ContainsFunc(e.Path, credential.IsName)
 }
 
-var (
-	smallValue = lazyregexp.New(`^(true|false|-?\d{1,4}([kKMGT]i?B?|m|ms|s)?|v?\d{1,3}\.\d{1,3}\.\d{1,3})$`)
-	plainKey   = lazyregexp.New(`^[a-zA-Z][a-zA-Z_]{0,39}\d?$`)
-)
+var plainKey = lazyregexp.New(`^[a-zA-Z][a-zA-Z_]{0,39}\d?$`)
 
-// ShowValue returns the value if it is that of a known setting, a switch, a version or a small number. Any other may be a credential,
+// ShowValue returns the value if it is short, and that of a setting which is known to be harmless. Any other may be a credential,
 // and becomes an ellipsis. A nil entry has none.
 func (e *Entry) ShowValue(model string) string {
 	if e == nil {
 		return ""
 	}
 
-	isPlain := smallValue.MatchString(e.Value) || (e.isSetting(model) && e.Value != "" && source.PlainValue.MatchString(e.Value))
-	if !isPlain || e.IsSecret() || e.Name() == "" {
-		return auditrecord.Hidden
+	isShort := e.Value != "" && source.PlainValue.MatchString(e.Value)
+	if isShort && !e.IsSecret() && product.Tables()[model].IsShowable(e.settingName(), e.Value) {
+		return e.Value
 	}
-	return e.Value
+	return auditrecord.Hidden
 }
 
 // ShowName returns the last keys of its path, as far as they look like keys. A line of a script has the name of its file.
