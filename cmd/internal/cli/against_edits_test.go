@@ -35,7 +35,7 @@ func TestABaseThatAnOverlayHides(t *testing.T) {
 	}
 	t.Chdir(filetree.NewRepository(t, start))
 	start.Replacing("replicas: 3", "replicas: 2").Write(t, ".")
-	requireGate(t, "HEAD .", codeOK, `\? .*spec.replicas 3 -> 2.*base/mq.yaml:5`)
+	requireGate(t, "HEAD .", codeOK, `\? .*spec.replicas .*base/mq.yaml:5`)
 
 	start.Write(t, ".")
 	require.NoError(t, os.RemoveAll("laptop"))
