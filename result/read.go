@@ -44,6 +44,7 @@ func Read(name string, data []byte) (*File, error) {
 		}
 		return nil, err
 	}
+	f.Checksum = ""
 	MakePlain(f)
 	f.Redact()
 	for i, r := range f.Results {

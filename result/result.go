@@ -41,6 +41,8 @@ type File struct {
 	Verdict Verdict `json:"verdict,omitempty"`
 	// Results stand in order of scenario, system, seed.
 	Results []*Result `json:"results"`
+	// Checksum marks the file of a baseline as unedited. Read drops it.
+	Checksum string `json:"mqsim_checksum,omitempty"`
 }
 
 // Incomplete counts the runs that came to their end, of all that were wanted. What is known of others is INVALID, or missing.

@@ -144,6 +144,9 @@ func (a *app) compareAgainst(c *cobra.Command, paths []string, sinks []sink, o *
 	if err != nil {
 		return err
 	}
+	if err := checkBaselines(sinks, namesOf(change.Scenarios())); err != nil {
+		return err
+	}
 	a.printWarnings(warningsOf(change.Scenarios())) // also with -q, which the published jobs pass to hide the progress
 	a.orderly.Store(true)
 

@@ -20,8 +20,10 @@ import (
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/outfile"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/scenarios"
 )
 
 // standardOutput remembers what became of the output of any command, so that its exit code tells. A reader that has seen
@@ -142,12 +144,29 @@ func kindOf(format, schema string) outfile.Kind {
 	switch format {
 	case "result":
 		return result.Schema
-	case "json", "baseline":
+	case "json":
 		return outfile.Kind(schema)
 	case "junit-strict":
 		return "junit"
 	}
 	return outfile.Kind(format)
+}
+
+// checkBaselines refuses an output that would replace the baseline of other scenarios.
+func checkBaselines(to []sink, names []string) error {
+	for _, s := range to {
+		if s.file == nil {
+			continue
+		}
+		if err := s.file.CheckScenarios(names); err != nil {
+			return usage("%w", err)
+		}
+	}
+	return nil
+}
+
+func namesOf(list []*scenarios.Scenario) []string {
+	return sliceutil.Map(list, func(s *scenarios.Scenario) string { return s.Name })
 }
 
 // look is how a report looks there: colour and the terminal's width are for standard output only.

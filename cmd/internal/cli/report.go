@@ -13,6 +13,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/outfile"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/base/textfile"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
@@ -107,6 +108,9 @@ func (a *app) reportCommand() *cobra.Command {
 			}
 			f, err := readResult(args[0])
 			if err != nil {
+				return err
+			}
+			if err := checkBaselines(to, sliceutil.Map(f.Results, func(r *result.Result) string { return r.Scenario })); err != nil {
 				return err
 			}
 			return a.write(f, to, r.look(a))

@@ -117,6 +117,9 @@ func (a *app) run(c *cobra.Command, args []string, o *runOptions) error {
 	if err != nil {
 		return err
 	}
+	if err := checkBaselines(to.reports, namesOf(chosen)); err != nil {
+		return err
+	}
 	a.printOnRequest(args, chosen, o.quiet)
 	a.noteSeedCount(o)
 	opt := runner.Options{Scenarios: chosen, Systems: o.systems, Seeds: o.seeds.seeds, Set: o.sets, Jobs: o.jobs, DataDir: o.dataDir, Check: o.check, Picture: o.picture}

@@ -12,7 +12,6 @@ import (
 	"math"
 	"os"
 	"slices"
-	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/textfile"
 )
@@ -34,6 +33,12 @@ const (
 	SweepResults Kind = "mqsim.sweep/v1"
 )
 
+// Baseline is a result that users commit, and may annotate. One from before 0.9.0, or from standard output, has only the schema of results.
+const (
+	Baseline       Kind = "baseline"
+	baselineSchema Kind = "mqsim.result/v1"
+)
+
 // syntax is how a format holds a checksum that its readers ignore.
 type syntax struct {
 	before, after string // the text around the digits
@@ -46,8 +51,9 @@ var (
 	jsonMember  = syntax{before: `,"mqsim_checksum":"`, after: `"`, inObject: true}
 )
 
-// checksums has the formats without a schema. Documents with one get no checksum, because git merges baselines line by line.
+// checksums has the formats that a schema does not mark.
 var checksums = map[Kind]syntax{
+	Baseline:           {before: ",\n \"mqsim_checksum\": \"", after: `"`, inObject: true},
 	"table":            {before: "\nmqsim checksum ", after: "\n"},
 	"bench":            hashComment,
 	"trace":            hashComment,
@@ -91,11 +97,11 @@ func (k Kind) mark(f *os.File) error {
 		}
 		at = len(bytes.TrimRight(tail[:at], " \n"))
 	}
-	sum, err := k.checksum(io.NewSectionReader(f, 0, offset), tail)
+	head, err := k.sumHead(f, offset)
 	if err != nil {
 		return err
 	}
-	_, err = f.WriteAt(append([]byte(sum), tail[at:]...), offset+int64(at))
+	_, err = f.WriteAt(append([]byte(s.spell(head.add(tail))), tail[at:]...), offset+int64(at))
 	return err
 }
 
@@ -118,11 +124,28 @@ func addChecksumColumn(f *os.File) error {
 	return err
 }
 
-// checksum returns the mark of the content that consists of head and tail. It also covers the kind.
-func (k Kind) checksum(head io.Reader, tail []byte) (string, error) {
-	sum := crc32.NewIEEE()
-	_, err := io.Copy(sum, io.MultiReader(strings.NewReader(string(k)), head, bytes.NewReader(tail)))
-	return fmt.Sprintf("%s%08x%s", checksums[k].before, sum.Sum32(), checksums[k].after), err
+// checksum is a CRC-32 that leaves out carriage returns, because git and editors convert line ends.
+type checksum uint32
+
+func (c checksum) add(text []byte) checksum {
+	for piece := range bytes.SplitSeq(text, []byte("\r")) {
+		c = checksum(crc32.Update(uint32(c), crc32.IEEETable, piece))
+	}
+	return c
+}
+
+func (c *checksum) Write(text []byte) (int, error) {
+	*c = c.add(text)
+	return len(text), nil
+}
+
+func (s syntax) spell(sum checksum) string { return fmt.Sprintf("%s%08x%s", s.before, sum, s.after) }
+
+// sumHead returns the checksum of the kind, and of a file up to an offset.
+func (k Kind) sumHead(f *os.File, offset int64) (checksum, error) {
+	sum := checksum(0).add([]byte(k))
+	_, err := io.Copy(&sum, io.NewSectionReader(f, 0, offset))
+	return sum, err
 }
 
 // readTail returns the end of a file, and the offset at which that begins.
@@ -145,7 +168,7 @@ func (k Kind) isMarked(path string) bool {
 	defer func() { _ = f.Close() }()
 
 	if s, hasChecksum := checksums[k]; hasChecksum {
-		return k.matchesChecksum(f, s)
+		return k.matchesChecksum(f, s) || (k == Baseline && baselineSchema.matchesSchema(f))
 	}
 	if k == Recording {
 		line, err := bufio.NewReader(f).ReadSlice('\n')
@@ -154,23 +177,31 @@ func (k Kind) isMarked(path string) bool {
 	return k != Editable && k.matchesSchema(f)
 }
 
+// matchesChecksum reports whether a file is unchanged, apart from its line ends and its final newline.
 func (k Kind) matchesChecksum(f *os.File, s syntax) bool {
 	tail, offset, err := readTail(f)
+	tail = append(bytes.TrimRight(bytes.ReplaceAll(tail, []byte("\r"), nil), "\n"), '\n')
 	at := bytes.LastIndex(tail, []byte(s.before))
 	if err != nil || at < 0 {
 		isEmptyList := offset == 0 && string(bytes.ReplaceAll(tail, []byte("\n"), nil)) == "[]"
 		return s.inObject && isEmptyList // it has no place for a checksum, and nothing to lose
 	}
-	end := min(len(tail), at+len(s.before)+2*crc32.Size+len(s.after))
-	sum, err := k.checksum(io.NewSectionReader(f, 0, offset), slices.Concat(tail[:at], tail[end:]))
-	return err == nil && sum == string(tail[at:end])
+
+	end := min(len(tail), at+len(s.spell(0)))
+	head, err := k.sumHead(f, offset)
+	content := slices.Concat(tail[:at], tail[end:])
+	matches := func(content []byte) bool { return s.spell(head.add(content)) == string(tail[at:end]) }
+	return err == nil && (matches(content) || matches(bytes.TrimSuffix(content, []byte("\n")))) // some formats have no final newline
 }
 
-// matchesSchema reports whether a file is a JSON document of the kind, with nothing after it.
+// matchesSchema reports whether a file is a JSON document of the kind, with nothing after it. One with a checksum is judged by that.
 func (k Kind) matchesSchema(f io.Reader) bool {
-	var document struct{ Schema, Title any }
+	var document struct {
+		Schema, Title any
+		Checksum      any `json:"mqsim_checksum"`
+	}
 	in := json.NewDecoder(textfile.NewReader(f))
-	if in.Decode(&document) != nil {
+	if in.Decode(&document) != nil || document.Checksum != nil {
 		return false
 	}
 	for k == SweepResults && in.More() {

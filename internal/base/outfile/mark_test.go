@@ -24,6 +24,7 @@ func put(t *testing.T, path string, kind Kind, text string) string {
 
 // marked has a sample of each format with a checksum, and its file, in which SUM stands for the digits.
 var marked = map[Kind]struct{ printed, written string }{
+	Baseline:           {"{\n \"results\": []\n}\n", "{\n \"results\": [],\n \"mqsim_checksum\": \"SUM\"\n}\n"},
 	"table":            {"lost 1\n", "lost 1\n\nmqsim checksum SUM\n"},
 	"bench":            {"BenchmarkA 1 2 B/s\n", "BenchmarkA 1 2 B/s\n# mqsim checksum SUM\n"},
 	"trace":            {"1\tn1\tnode-up\n", "1\tn1\tnode-up\n# mqsim checksum SUM\n"},
@@ -52,11 +53,23 @@ func TestChecksumNoticesEveryEdit(t *testing.T) {
 		}
 
 		edits := []string{text + "My conclusion: buy more disks.\n", "Notes\n" + text, text + text, text + sample.printed, sample.printed}
-		for i := range text {
+		for i := range strings.TrimSuffix(text, "\n") {
 			edits = append(edits, text[:i]+"?"+text[i+1:], text[:i]+text[i+1:])
 		}
 		for _, edited := range edits {
 			require.False(t, kind.isMarked(write(t, path, edited)), "%s: %q", kind, edited)
+		}
+	}
+}
+
+func TestConvertedLineEndsAreNoEdit(t *testing.T) {
+	dir := t.TempDir()
+	for kind, sample := range marked {
+		path := filepath.Join(dir, string(kind))
+		text := put(t, path, kind, strings.Repeat("\n", tailSize)+sample.printed)
+		windows := strings.ReplaceAll(text, "\n", "\r\n")
+		for _, converted := range []string{windows, windows + "\r\n", text + "\n", strings.TrimSuffix(text, "\n"), strings.TrimSuffix(windows, "\r\n")} {
+			require.True(t, kind.isMarked(write(t, path, converted)), "%s: %q", kind, converted)
 		}
 	}
 }
@@ -98,6 +111,9 @@ func TestSchemaAndHeaderAreMarks(t *testing.T) {
 		{"mqsim.result/v1", result + "my notes\n", false},
 		{"mqsim.result/v1", result + result, false},
 		{"mqsim.result/v1", `{"title": "mqsim.result/v1"}`, false},
+		{Baseline, result, true},
+		{Baseline, `{"schema": "mqsim.result/v1", "mqsim_checksum": "0"}`, false},
+		{"mqsim.result/v1", `{"schema": "mqsim.result/v1", "mqsim_checksum": "0"}`, false},
 		{SweepResults, sweep, true},
 		{SweepResults, sweep + "my notes\n", false},
 		{JSONSchema, `{"title": "mqsim scenario"}`, true},
