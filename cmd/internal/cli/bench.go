@@ -46,7 +46,7 @@ func (a *app) benchCommand() *cobra.Command {
 	f := c.Flags()
 	f.BoolVarP(&o.Quick, "quick", "q", false, a.say("use smaller files and fewer data points, and finish within 20 s"))
 	f.VarP(&format, "format", "f", a.say("output format: %s", strings.Join(format.words, ", ")))
-	f.StringVarP(&file, "output", "o", "", a.say("write to `FILE` instead of standard output"))
+	f.StringVarP(&file, "output", "o", "", a.say(outputHelp))
 	f.StringVar(&o.Dir, "dir", "", a.say("create the files in `DIR`, to measure its disk (default: the system's temporary directory)"))
 	f.Var(&size, "size", a.say("maximum bytes written or read per measurement (default: 256MiB, or 16MiB with -q)"))
 	f.Var(&reserve, "reserve", a.say("disk space to leave free (default: 5%% of the disk, at least 1GiB)"))

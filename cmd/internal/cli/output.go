@@ -14,6 +14,7 @@ import (
 	"syscall"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/mqsim/mqsim/cmd/internal/capacity"
 	"github.com/mqsim/mqsim/gate"
@@ -77,10 +78,35 @@ func scenarioFiles(args []string) []string {
 	return slices.DeleteFunc(slices.Clone(args), func(arg string) bool { return !isFile(arg) })
 }
 
+const outputHelp i18n.Msg = "write to `FILE` instead of standard output; without -f, its extension chooses the format"
+
 // forceFlag is the same wherever a command writes files.
 func (a *app) forceFlag(c *cobra.Command, force *bool) {
 	c.Flags().BoolVar(force, "force", false, a.say("overwrite any existing file; otherwise mqsim replaces only its own unedited output "+
 		"of the same format"))
+}
+
+// formatsByExtension has the extensions that stand for one format.
+var formatsByExtension = map[string]string{
+	".html": "html", ".htm": "html", ".md": "markdown", ".markdown": "markdown", ".json": "json", ".ndjson": "ndjson", ".jsonl": "ndjson",
+	".csv": "csv", ".xml": "junit", ".sarif": "sarif",
+}
+
+// inferFormat gives -f the format for which the extension of -o stands, unless the user has chosen one.
+func inferFormat(flags *pflag.FlagSet) error {
+	format, output := flags.Lookup("format"), flags.Lookup("output")
+	if format == nil || output == nil || format.Changed {
+		return nil
+	}
+
+	name, isKnown := formatsByExtension[strings.ToLower(filepath.Ext(output.Value.String()))]
+	if !isKnown {
+		return nil
+	}
+	if err := format.Value.Set(name); err != nil {
+		return usage("-o %s: this command cannot write %s; choose a format with -f: %w", output.Value.String(), name, err)
+	}
+	return nil
 }
 
 // sink is one output of a command: its format and where it goes.

@@ -41,7 +41,7 @@ func (r *rendering) registerOutputs(a *app, c *cobra.Command, formats []string) 
 	r.format = choice{value: formats[0], words: formats}
 	fs := c.Flags()
 	fs.VarP(&r.format, "format", "f", a.say("output format: %s", strings.Join(r.format.words, ", ")))
-	fs.StringVarP(&r.output, "output", "o", "", a.say("write to `FILE` instead of standard output"))
+	fs.StringVarP(&r.output, "output", "o", "", a.say(outputHelp))
 	fs.StringArrayVar(&r.outs, "out", nil, a.say("write an additional report, as `FORMAT=FILE` (repeatable)"))
 	a.forceFlag(c, &r.force)
 	mustComplete(c, "format", r.format.words)

@@ -70,9 +70,10 @@ func newRoot(a *app) *cobra.Command {
 	root.Flags().Bool("version", false, a.say("print the version")) // without it cobra would take -v for this
 	root.PersistentFlags().Var(&a.lang, "lang", a.say("language of the output: en, zh"))
 	mustComplete(root, "lang", a.lang.words)
-	root.PersistentPreRun = func(c *cobra.Command, _ []string) {
+	root.PersistentPreRunE = func(c *cobra.Command, _ []string) error {
 		a.langSet = c.Flags().Changed("lang")
 		redactSettings(c.Flags())
+		return inferFormat(c.Flags())
 	}
 	root.SetFlagErrorFunc(func(c *cobra.Command, err error) error {
 		return usage("%w\nrun '%s --help' to list the flags", flagError(c, err), c.CommandPath())

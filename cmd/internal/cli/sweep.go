@@ -94,7 +94,7 @@ func (a *app) sweepCommand() *cobra.Command {
 func (a *app) registerSweepForm(c *cobra.Command, form *choice, output *string, force *bool) {
 	*form = choice{value: sweep.Formats[0], words: sweep.Formats}
 	c.Flags().VarP(form, "format", "f", a.say("output format: %s", strings.Join(sweep.Formats, ", ")))
-	c.Flags().StringVarP(output, "output", "o", "", a.say("write to `FILE` instead of standard output"))
+	c.Flags().StringVarP(output, "output", "o", "", a.say(outputHelp))
 	a.forceFlag(c, force)
 	mustComplete(c, "format", sweep.Formats)
 }
