@@ -2,7 +2,9 @@ package report
 
 import (
 	"io"
+	"slices"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/base/textfile"
 	"github.com/mqsim/mqsim/result"
 )
@@ -32,11 +34,11 @@ func tracker(w io.Writer, f *result.File, _ Options) error {
 	for _, s := range sections(f) {
 		for _, y := range s.systems {
 			for _, name := range trackerMetrics {
-				v := y.stat(name)
-				if v.n == 0 || !trackable(name, v.median, y.stat("write_downtime").median) {
+				v := y.statOfEverySeed(name)
+				if v.n == 0 || !trackable(name, v.median, y.statOfEverySeed("write_downtime").median) {
 					continue
 				}
-				e := trackerEntry{Name: s.Name + " / " + y.name + " / " + name, Unit: "count", Value: v.median, Extra: "seeds " + seedList(s.seeds)}
+				e := trackerEntry{Name: s.Name + " / " + y.name + " / " + name, Unit: "count", Value: v.median, Extra: y.listSeeds()}
 				if about, ok := result.LookupMetric(name); ok && about.Unit != result.UnitCount {
 					e.Unit = string(about.Unit)
 				}
@@ -52,13 +54,22 @@ func tracker(w io.Writer, f *result.File, _ Options) error {
 	return textfile.WriteJSON(w, entries)
 }
 
+// statOfEverySeed collects a metric of all seeds that ran, so that a chart does not follow the luck of one.
+func (y *system) statOfEverySeed(name string) stat { return collect(y.everySeed, metricOf(name)) }
+
+func (y *system) listSeeds() string {
+	seeds := sliceutil.Map(y.everySeed, func(r *result.Result) uint64 { return r.Seed })
+	slices.Sort(seeds)
+	return "seeds " + seedList(seeds)
+}
+
 // throughputEntries are those of a benchmark. Less has to be better, so the sustainable rate is given as its reciprocal.
 func throughputEntries(s *section, y *system) []trackerEntry {
-	r, rate, p50 := y.medianRun(), y.stat("sustainable_throughput").median, y.stat("p50").median
+	r, rate, p50 := y.medianRun(), y.statOfEverySeed("sustainable_throughput").median, y.statOfEverySeed("p50").median
 	if r == nil || !isBenchmark(r) || rate <= 0 {
 		return nil
 	}
-	prefix, extra := s.Name+" / "+y.name+" / ", "seeds "+seedList(s.seeds)+"\n"+languageOf("en").throughputLine(r)
+	prefix, extra := s.Name+" / "+y.name+" / ", y.listSeeds()+"\n"+languageOf("en").throughputLine(r)
 	entries := []trackerEntry{{Name: prefix + "time_per_message", Unit: "us", Value: result.Ratio(int64(result.Int(1e6)), int64(rate)), Extra: extra}}
 	if !p50.IsNever() {
 		entries = append(entries, trackerEntry{Name: prefix + "p50", Unit: "s", Value: p50, Extra: extra})
