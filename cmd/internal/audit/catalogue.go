@@ -47,6 +47,7 @@ var catalogue = []rule{
 	{"no-slave", "A SYNC_MASTER has no slave", fromFiles, true},
 	{"no-volume", "A data directory has no volume", fromFiles, true},
 	{diskLimit, "A volume is smaller than disk_free_limit", fromFiles, true},
+	{ignoredSetting, "A server ignores a setting of its file", fromFiles, false},
 	{auditrecord.KnownDefect, "The version has known defects", fromFiles, false},
 
 	{"servers", "The cluster has too few brokers or nodes", simulated, false},

@@ -32,6 +32,9 @@ const probablyBroken = "probably-broken"
 // diskLimit is the ID of the finding that a volume is below disk_free_limit. It is not certain, because some storage does not enforce sizes.
 const diskLimit = "disk-limit"
 
+// ignoredSetting is the ID of the finding that a server does not see a setting which its file seems to have.
+const ignoredSetting = "ignored-setting"
+
 // missingVolumes returns the finding that precedes all fixes, because those recreate the containers.
 func (p *plan) missingVolumes() []auditrecord.Finding {
 	return p.fromFacts(auditrecord.Finding{
@@ -47,7 +50,8 @@ func (p *plan) missingVolumes() []auditrecord.Finding {
 func (p *plan) latentFaults() []auditrecord.Finding {
 	isr := auditrecord.Finding{ID: outOfSyncID, Title: i18n.T("A replica is out of sync now (from the file)")}
 	disk := auditrecord.Finding{ID: diskLimit, Title: i18n.T("The volume is smaller than disk_free_limit (from the file)"), Outage: result.Never}
-	return slices.Concat(p.fromFacts(disk), p.fromPartitions(isr))
+	ignored := auditrecord.Finding{ID: ignoredSetting, Title: i18n.T("A server ignores a setting (from the file)")}
+	return slices.Concat(p.fromFacts(disk), p.fromFacts(ignored), p.fromPartitions(isr))
 }
 
 // fromFacts completes a finding with the facts of its ID; it returns none if there is no such fact.

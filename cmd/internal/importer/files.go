@@ -45,6 +45,7 @@ func (r *reader) readFiles(files []File) {
 			r.Log.Fail(at, "", "%s", err)
 		} else if r.Log.AdmitsData(text, at) {
 			r.Files.Given = append(r.Files.Given, source.File{At: at, Text: text})
+			r.Files.Marks[f.Name] = source.MarkOf(f.Data)
 		}
 	}
 	if r.Log.Excess != nil {

@@ -10,7 +10,7 @@ import (
 
 // Fact is something about the cluster as it is that wants a look.
 type Fact struct {
-	Kind string // isr, offline, no-volume, disk-limit, or broken or probably-broken if the cluster cannot work as configured
+	Kind string // isr, offline, no-volume, disk-limit, ignored-setting, or broken or probably-broken if the cluster cannot work as configured
 	At   source.Place
 	Text result.Text
 	Fix  result.Text // if Text does not imply it

@@ -33,6 +33,7 @@ type Files struct {
 	Needed    map[string]bool    // those of them that a reader has asked for outside of a search
 	Cited     []Place            // what a search has found to be a part of the deployment
 	CRLF      map[string]bool    // those of them that have Windows line ends
+	Marks     map[string]Mark    // of the given and the opened files
 	StandsFor map[Place]string   // the path for which a file on the command line was taken
 	Opened    int                // look-ups; see MaxOpened
 	Refusals  map[string]Refusal // by path
@@ -44,7 +45,7 @@ type Files struct {
 
 // NewFiles returns files that report to a log.
 func NewFiles(access Access, log *Log) *Files {
-	return &Files{Access: access, log: log, Used: map[Place]bool{}, Disk: map[string]File{}, CRLF: map[string]bool{},
+	return &Files{Access: access, log: log, Used: map[Place]bool{}, Disk: map[string]File{}, CRLF: map[string]bool{}, Marks: map[string]Mark{},
 		Included: map[string]bool{}, Needed: map[string]bool{}, StandsFor: map[Place]string{}, Refusals: map[string]Refusal{}, parsed: map[string]*Tree{}}
 }
 
@@ -53,7 +54,7 @@ func (fs *Files) Trial(log *Log) *Files {
 	log.Extents = fs.log.Extents
 	out := NewFiles(fs.Access, log)
 	out.Given, out.Disk, out.CRLF = fs.Given, fs.Disk, fs.CRLF
-	out.parsed = fs.parsed
+	out.Marks, out.parsed = fs.Marks, fs.parsed
 	return out
 }
 
@@ -127,6 +128,7 @@ func (fs *Files) namedBy(by Place, name string) File {
 			if f.Text, err = DecodeText(data); err == nil {
 				f.At, f.Text = Place{name, 1, 1}, Data.Shorten(f.Text) // it may be data that no reader parses
 				fs.CRLF[name] = strings.Contains(string(data), "\r\n")
+				fs.Marks[name] = MarkOf(data)
 			}
 		}
 		fs.Disk[name] = f

@@ -20,6 +20,27 @@ func DecodeText(data []byte) (string, error) {
 	return strings.ReplaceAll(strings.ReplaceAll(text, "\r\n", "\n"), "\r", "\n"), nil
 }
 
+// Mark is the byte-order mark with which a file begins. DecodeText removes it, and a broker may not.
+type Mark uint8
+
+// The marks.
+const (
+	NoMark Mark = iota
+	UTF8Mark
+	UTF16Mark
+)
+
+// MarkOf returns the mark of a file.
+func MarkOf(data []byte) Mark {
+	switch start := string(data[:min(len(data), 3)]); {
+	case start == "\xef\xbb\xbf":
+		return UTF8Mark
+	case strings.HasPrefix(start, "\xff\xfe"), strings.HasPrefix(start, "\xfe\xff"):
+		return UTF16Mark
+	}
+	return NoMark
+}
+
 // blockComment ends with the text at the latest, so that the search for its end is not repeated.
 const blockComment = `(?s:/\*.*?(?:\*/|\z)|<!--.*?(?:-->|\z)|\{#.*?(?:#\}|\z))`
 

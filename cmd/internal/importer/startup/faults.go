@@ -74,7 +74,7 @@ func (r *Runner) FaultsOf(model, cluster string) (out []deployment.Fact) {
 		if f.Of.Model != model || elsewhere || slices.ContainsFunc(out, func(old deployment.Fact) bool { return old.Text == f.Text }) {
 			continue
 		}
-		if dependsOnUnread(f) {
+		if f.Kind != ignoredSetting && dependsOnUnread(f) {
 			f.Kind = probablyBroken
 		}
 		out = append(out, f.Fact)

@@ -147,6 +147,9 @@ var All = []Check{
 		Source: "MSK API: CreateCluster"},
 
 	// All servers of a product.
+	{ID: "byte-order-mark", Run: onEachServer((*Runner).checkMarks),
+		Doc:    "No byte-order mark keeps a server from reading its file, or the first setting in it.",
+		Source: "Properties.load, conf_parse.peg"},
 	{ID: "kafka-kraft-version", Run: onEachServer((*Runner).checkKRaftVersion),
 		Doc:    "A KRaft server has Kafka 2.8 or later.",
 		Source: "KIP-500"},
