@@ -18,6 +18,7 @@ import (
 // capacityOptions are the flags of capacity. It shares some with run.
 type capacityOptions struct {
 	runOptions
+	cluster          importOptions
 	target, workload string
 	compressionRatio float64
 	allowOverload    bool
@@ -26,7 +27,7 @@ type capacityOptions struct {
 func (a *app) capacityCommand() *cobra.Command {
 	var o capacityOptions
 	c := &cobra.Command{
-		Use:   "capacity NAME | FILE",
+		Use:   "capacity NAME | DIR | FILE ...",
 		Short: a.say("find a cluster's sustainable throughput, also with a broker or a zone down"),
 		Long: a.long("capacity finds the sustainable throughput, the highest rate at which consumers and followers keep up "+
 			"and the p99 latency stays within the scenario's slo: "+
@@ -36,14 +37,16 @@ func (a *app) capacityCommand() *cobra.Command {
 			"2 if the input has an error.") + "\n\n" +
 			a.long("The cluster is simulated, with the scenario's hardware. To benchmark this machine's real disk, use 'mqsim bench'."),
 		Example: `  mqsim capacity my.yaml
+  mqsim capacity server.properties --nodes 3
   mqsim capacity my.yaml --target 200MB/s
   mqsim capacity my.yaml --vary kafka.brokers=3,6,9 --out html=capacity.html
   mqsim capacity my.yaml --workload 1-topic-16-partitions-1kb.yaml`,
-		Args:              cobra.ExactArgs(1),
+		Args:              cobra.MinimumNArgs(1),
 		ValidArgsFunction: a.scenarioArgs,
 		RunE:              func(c *cobra.Command, args []string) error { return a.capacity(c, args, &o) },
 	}
 	o.registerOutputs(a, c, append(slices.Clone(capacity.Formats), "junit"))
+	o.cluster.register(a, c)
 	fs := c.Flags()
 	fs.StringVar(&o.target, "target", "", a.say("find the smallest cluster that carries `RATE` in every state: 50000 or 200MB/s"))
 	fs.BoolVar(&o.allowOverload, "allow-overload", false, a.say("do not fail if a cluster cannot sustain the scenario's own rate"))
@@ -82,6 +85,9 @@ func (a *app) capacity(c *cobra.Command, args []string, o *capacityOptions) erro
 		if opt.Target, err = capacity.ParseTarget(o.target); err != nil {
 			return usage("--target: %w", err)
 		}
+	}
+	if args, err = a.importArguments(args, &o.cluster, files, o.quiet); err != nil {
+		return err
 	}
 	if err := a.loadSteady(c, args, o, &opt); err != nil {
 		return err

@@ -41,7 +41,7 @@ func (a *app) compareCommand() *cobra.Command {
 				"2 if a file cannot be read or a scenario changed. With --changed, a changed scenario is compared like any other.") + "\n\n" +
 			a.long("Two audits (audit -f json) are compared failure by failure, alone or after two results. A new loss or outage fails, "+
 				"and so does a cluster that no longer works or has gone. Problems that both have do not, unless they have grown.") + "\n\n" +
-			a.long("To compare Kafka, RocketMQ and RabbitMQ with each other, use 'mqsim run comparison'."),
+			a.long(comparisonHint),
 		Example: `  mqsim compare --against origin/main... docker-compose.yml
   mqsim compare --against HEAD deploy scenarios --out run-junit=junit.xml
   mqsim compare --against HEAD prod --set workload.producerRate=40000
@@ -77,6 +77,13 @@ func (a *app) compareCommand() *cobra.Command {
 	c.MarkFlagsMutuallyExclusive("against", "exact")
 	c.MarkFlagsMutuallyExclusive("fail-on-unsimulated", "exact")
 	return c
+}
+
+const comparisonHint i18n.Msg = "To compare Kafka, RocketMQ and RabbitMQ with each other, use 'mqsim run comparison'."
+
+// namesBroker reports whether an argument is the name of a broker, and of no file.
+func namesBroker(arg string) bool {
+	return slices.Contains([]string{"kafka", "rocketmq", "rabbitmq"}, strings.ToLower(arg)) && !exists(arg)
 }
 
 // compareOptions are the flags of compare.
@@ -120,6 +127,9 @@ func (a *app) compare(c *cobra.Command, paths []string, o *compareOptions) (err 
 
 	if err := o.requireAgainst(sinks); err != nil {
 		return err
+	}
+	if slices.ContainsFunc(paths, namesBroker) {
+		return usage(comparisonHint)
 	}
 	read := func(path string) (*compare.File, error) { return readResultWith(path, compare.Decode) }
 	comparison, err := compare.Stored(compare.StoredOptions{Rules: o.rules, Paths: paths, Read: read, Changed: o.changed, Exact: o.exact})

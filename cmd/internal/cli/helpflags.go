@@ -41,6 +41,7 @@ var flagPurposes = map[string][]struct {
 	"capacity": {
 		{"What to measure:", "target systems allow-overload"},
 		{"Change the scenario:", "set vary workload compression-ratio"},
+		{"With a cluster's own files, as for audit:", "nodes version profile chart root"},
 		{"Output:", "format output out quiet force"},
 		{"Resources:", "jobs no-limit"},
 	},
@@ -63,6 +64,7 @@ var flagPurposes = map[string][]struct {
 	"verify": {
 		{"Real brokers:", "dry-run fetch home keep"},
 		{"What to run:", "systems case set seeds"},
+		{"With a cluster's own files, as for audit:", "nodes version profile chart root"},
 		{"Output:", "format output out quiet force"},
 	},
 }

@@ -37,6 +37,10 @@ func (o *importOptions) register(a *app, c *cobra.Command) {
 	mustCompleteLazily(c, "chart", importer.Charts)
 }
 
+func (o *importOptions) describesCluster() bool {
+	return o.nodes != 0 || cmp.Or(o.version, o.chart) != "" || len(o.profiles) > 0
+}
+
 func (a *app) importCommand() *cobra.Command {
 	var o importOptions
 	var output string
@@ -73,21 +77,13 @@ func (a *app) importFiles(args []string, file string, force bool, o *importOptio
 	if err != nil {
 		return err
 	}
-	opt, err := o.confine(args)
-	if err != nil {
-		return err
-	}
-	opt.Open = files.Watch(opt.Open)
-	in, err := a.readInputs(args, opt)
+	in, err := a.importClusters(args, o, files)
 	if err != nil {
 		return err
 	}
 	bugs := inputs.JoinCrashes(in.Crashes)
 	if bugs != nil && len(in.Clusters) == 0 {
 		return bugs
-	}
-	if err := files.Check(); err != nil {
-		return usage("%w", err)
 	}
 	inv := in.Inventory
 	a.printNotes(inv)
@@ -99,15 +95,37 @@ func (a *app) importFiles(args []string, file string, force bool, o *importOptio
 	if len(s.Warnings) > 0 {
 		a.printWarnings(s.Warnings)
 	}
+	a.printAbridgements(inv)
+	if err := a.put(to, []byte(page.String())); err != nil || to.file == nil {
+		return cmp.Or(err, bugs)
+	}
+	return cmp.Or(a.tell("%s: review the assumptions, then run it with 'mqsim run %s'\n", result.Plain(file), shell.File(file)), bugs)
+}
+
+// importClusters is readInputs with the flags of import. It refuses an output that turns out to be an input.
+func (a *app) importClusters(args []string, o *importOptions, files *outfile.Plan) (inputs.Given, error) {
+	opt, err := o.confine(args)
+	if err != nil {
+		return inputs.Given{}, err
+	}
+	opt.Open = files.Watch(opt.Open)
+	in, err := a.readInputs(args, opt)
+	if err != nil {
+		return in, err
+	}
+	if err := files.Check(); err != nil {
+		return in, usage("%w", err)
+	}
+	return in, nil
+}
+
+// printAbridgements warns of what the scenario leaves out of large clusters.
+func (a *app) printAbridgements(inv *importer.Inventory) {
 	for _, c := range inv.Clusters {
 		if text := c.Abridgement(); !text.IsZero() {
 			a.log("warning: %s: %s", c.Name, text)
 		}
 	}
-	if err := a.put(to, []byte(page.String())); err != nil || to.file == nil {
-		return cmp.Or(err, bugs)
-	}
-	return cmp.Or(a.tell("%s: review the assumptions, then run it with 'mqsim run %s'\n", result.Plain(file), shell.File(file)), bugs)
 }
 
 // readInputs reads files, or one directory. It prints the problems of those that cannot be read.

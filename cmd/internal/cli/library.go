@@ -25,15 +25,20 @@ func (a *app) names() []string {
 
 // open reads and checks one scenario; with systems only what concerns these.
 func (a *app) open(t target, sets []string, systems ...string) (*scenarios.Scenario, scenarios.Problems, error) {
+	var s *scenarios.Scenario
+	var problems scenarios.Problems
 	text, err := a.source(t)
-	if err != nil {
-		return nil, nil, err
+	if err == nil {
+		s, problems = a.Load(a.path(t), []byte(text), sets, systems)
 	}
-	s, problems := a.Load(a.path(t), []byte(text), sets, systems)
+
+	if failed := err != nil || len(problems) > 0; failed && isClusterFile(t.file) {
+		return nil, nil, refuseClusterFile(t.file)
+	}
 	if s != nil {
 		s.OnDisk = t.file != ""
 	}
-	return s, problems, nil
+	return s, problems, err
 }
 
 // path is the name of a scenario's file in messages and results.

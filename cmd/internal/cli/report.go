@@ -140,14 +140,14 @@ func readResultWith[T any](path string, decode func(name string, data []byte) (*
 	}
 	data, err := readJSON(io.LimitReader(in, maxResult+1))
 	if err != nil {
-		return nil, usage("%w", err)
+		return nil, explainInput(path, usage("%w", err))
 	}
 	if len(data) > maxResult {
 		return nil, usage("%s has more than %d MB, which is too large for a result file", path, maxResult>>20)
 	}
 	f, err := decode(path, data)
 	if err != nil {
-		return nil, usage("%w", err)
+		return nil, explainInput(path, usage("%w", err))
 	}
 	return f, nil
 }

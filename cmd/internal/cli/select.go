@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"os"
 	"path"
 	"path/filepath"
 	"slices"
@@ -24,7 +25,7 @@ type target struct {
 func (t target) String() string { return t.name + t.file }
 
 // choose turns arguments and a -k pattern into scenarios. An argument with a slash or ending in .yaml
-// is a file, else a name. Without arguments a pattern selects from the whole library.
+// is a file, and so is any other that exists and is no name. Without arguments a pattern selects from the whole library.
 func choose(args []string, pattern string, library []string) ([]target, error) {
 	var all []target
 	for _, arg := range args {
@@ -34,6 +35,8 @@ func choose(args []string, pattern string, library []string) ([]target, error) {
 			all = append(all, target{file: arg})
 		case slices.Contains(library, parent):
 			all = append(all, target{name: parent, caseName: caseName})
+		case exists(arg):
+			all = append(all, target{file: arg})
 		case slices.ContainsFunc(study.Questions(), func(q study.Question) bool { return strings.EqualFold(q.ID, arg) }):
 			return nil, usage("%s is a question, not a scenario; 'mqsim explain %s' answers it and lists related scenarios", arg, arg)
 		default:
@@ -66,6 +69,11 @@ func choose(args []string, pattern string, library []string) ([]target, error) {
 
 func isFile(arg string) bool {
 	return strings.ContainsAny(arg, `/\`) || strings.HasSuffix(arg, ".yaml") || strings.HasSuffix(arg, ".yml")
+}
+
+func exists(path string) bool {
+	_, err := os.Stat(path)
+	return err == nil
 }
 
 // matches compares without regard to case: a pattern with * or ? must match the whole name, any other a part of it.

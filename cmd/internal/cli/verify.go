@@ -21,6 +21,7 @@ func init() { verify.Main() }
 // verifyOptions are the flags of verify. It shares some with run.
 type verifyOptions struct {
 	runOptions
+	cluster       importOptions
 	homes         []string
 	keep          string
 	fetch, dryRun bool
@@ -31,7 +32,7 @@ func (a *app) verifyCommand() *cobra.Command {
 	o.cases = oneCase
 	o.seeds = seedsFlag{text: "1..20", seeds: verify.DefaultSeeds()}
 	c := &cobra.Command{
-		Use:   "verify NAME | FILE",
+		Use:   "verify NAME | DIR | FILE ...",
 		Short: a.say("run a scenario on real brokers, beside the prediction"),
 		Long: a.long("verify simulates a scenario, then starts a real cluster for each system in turn, plays the same load and faults, and compares " +
 			"downtime, loss, duplicates and failed sends. It needs Linux, no Docker, and root only for a power loss. " +
@@ -40,12 +41,14 @@ func (a *app) verifyCommand() *cobra.Command {
 			"3 if a run is inconclusive, as on an overloaded machine."),
 		Example: `  mqsim verify failover --dry-run
   mqsim verify failover --fetch
+  mqsim verify server.properties --nodes 3 --version 4.4 --fetch
   mqsim verify my.yaml --home /opt/kafka --keep logs --out result=real.json`,
-		Args:              cobra.ExactArgs(1),
+		Args:              cobra.MinimumNArgs(1),
 		ValidArgsFunction: a.scenarioArgs,
 		RunE:              func(c *cobra.Command, args []string) error { return a.verify(c, args, &o) },
 	}
 	o.registerOutputs(a, c, verify.Formats)
+	o.cluster.register(a, c)
 	fs := c.Flags()
 	fs.BoolVar(&o.fetch, "fetch", false, a.say("download missing brokers into the user's cache, with Maven or micromamba"))
 	fs.StringArrayVar(&o.homes, "home", nil, a.say("use the broker that is installed in `DIR` (repeatable)"))
@@ -72,6 +75,9 @@ func (a *app) verify(c *cobra.Command, args []string, o *verifyOptions) error {
 	opt, err := o.resolve(files)
 	if err != nil {
 		return usage("%w", err)
+	}
+	if args, err = a.importArguments(args, &o.cluster, files, o.quiet); err != nil {
+		return err
 	}
 	plan, err := a.planVerification(args, o, opt)
 	if err != nil {
