@@ -3,6 +3,7 @@ package cli
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"unicode/utf8"
@@ -169,6 +170,9 @@ func waysToSave(t *testing.T, text string) map[string]string {
 	return ways
 }
 
+// unreadableByBroker is the one warning that depends on how a file was saved.
+var unreadableByBroker = regexp.MustCompile(`warning: broker.conf:.* the file is saved as UTF-16.*\n`)
+
 // However a file was saved, it says the same, and its mistakes are at the same line and column.
 func TestEveryKindOfFileAsPeopleSaveIt(t *testing.T) {
 	for _, kind := range kindsOfFiles(t) {
@@ -176,7 +180,7 @@ func TestEveryKindOfFileAsPeopleSaveIt(t *testing.T) {
 			t.Chdir(t.TempDir())
 			read := func(text string) string {
 				files{kind.name: text}.Write(t, ".")
-				return kind.read(t)
+				return unreadableByBroker.ReplaceAllString(kind.read(t), "")
 			}
 
 			want := read(kind.text)
