@@ -6,6 +6,9 @@ import (
 	"testing"
 
 	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/models"
 )
 
 func TestAByteOrderMarkIsReadAsTheBrokerReadsIt(t *testing.T) {
@@ -40,4 +43,13 @@ func TestAByteOrderMarkIsReadAsTheBrokerReadsIt(t *testing.T) {
 			assert.Contains(t, notes, c.fault, name)
 		}
 	}
+}
+
+// The audit refuses a fix that adds a fault.
+func TestAnIgnoredSettingCanBeSetAgain(t *testing.T) {
+	inv, err := Read([]File{{"server.properties", []byte("\ufeffmin.insync.replicas=2\nbroker.id=1\nzookeeper.connect=zk:2181\n")}}, Options{Nodes: 3})
+	require.NoError(t, err)
+	c := inv.Clusters[0]
+	require.Equal(t, "ignored-setting", c.Facts[0].Kind)
+	require.Empty(t, c.With(models.Broker, "min.insync.replicas", "2").Recheck())
 }

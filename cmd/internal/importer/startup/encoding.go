@@ -40,7 +40,9 @@ func (r *Runner) checkMarks(m *deployment.Machine) {
 		r.suspect(m, source.Item{At: m.Items[i].At}, "the file is saved as UTF-16, so the server can read none of it; it is simulated as if it were UTF-8")
 	}
 
-	isBehindMark := func(it source.Item) bool { return it.At.Line == 1 && r.markOf(it) == source.UTF8Mark }
+	isBehindMark := func(it source.Item) bool { // a setting that no line has can have the place of the file's beginning too
+		return it.At.Line == 1 && r.markOf(it) == source.UTF8Mark && strings.HasPrefix(strings.TrimLeft(r.Files.TextOf(it.At.File), " \t"), it.Name)
+	}
 	for _, it := range m.Items {
 		if isBehindMark(it) && m.Items.Find(it.Name).At == it.At { // otherwise a later line sets it again
 			r.reportIgnored(m, it)

@@ -27,6 +27,7 @@ func (r *Runner) Rerun(c Change, model, cluster string) []deployment.Fact {
 	defer replace(r.Log, *source.NewLog())()
 	defer replace(&r.Out.Faults, nil)()
 	defer replace(&r.Files.Opened, 0)()
+	defer replace(&r.Files.Marks, nil)() // the servers have lost what a mark hides, and a change adds its settings on other lines
 	defer replace(&r.subjects, r.subjects)()
 	if c.Version != "" {
 		defer replace(&r.Options.Version, c.Version)()

@@ -91,7 +91,8 @@ func (r *Accountant) dropped(s decidingSetting, f source.File, taken []string) s
 			continue
 		}
 		at, lines := f.At.Below(strings.Count(before, "\n"), ""), enclosingLines(f.Text[:span[0]+1])
-		if !slices.ContainsFunc(r.Log.Warnings, func(p scenarios.Problem) bool {
+		hasFault := slices.ContainsFunc(r.Out.Faults, func(f deployment.Fault) bool { return f.At.File == at.File && f.At.Line == at.Line })
+		if !hasFault && !slices.ContainsFunc(r.Log.Warnings, func(p scenarios.Problem) bool {
 			return slices.Contains(lines, p.Line) && source.SameFile(p.File, at.File)
 		}) {
 			return at
