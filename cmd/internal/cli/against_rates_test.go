@@ -92,7 +92,8 @@ func TestHardwareThatCannotBeJudgedIsNamed(t *testing.T) {
 
 func TestALoadThatIsNoLongerCarriedAlwaysFails(t *testing.T) {
 	testflag.Long(t)
-	t.Chdir(filetree.NewRepository(t, files{"pay.yaml": slowDisks, compare.DefaultAcceptFile: "pay workload.producerRate=150\npay disk.bandwidth=500kB\n"}))
+	t.Chdir(filetree.NewRepository(t, files{"pay.yaml": slowDisks}))
+	files{compare.DefaultAcceptFile: "pay workload.producerRate=150\npay disk.bandwidth=500kB\n"}.Write(t, ".")
 	files{"pay.yaml": slowDisks}.Replacing("1MB", "500kB").Write(t, ".")
 	requireGate(t, "HEAD .", codeOK, `accepted: pay kafka: the sustainable throughput falls by [45]\d %`)
 
