@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/cmd/internal/compare"
 	"github.com/mqsim/mqsim/internal/testutil/filetree"
 	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
@@ -39,7 +40,7 @@ func TestTheFirstDeclaredQueueReplacesNoOther(t *testing.T) {
 	require.NotContains(t, requireGate(t, "HEAD .", codeOK, "^OK"), "solved", "the classic queues still lose messages with the power")
 }
 
-func TestARepairOfErrorsPassesAndNamesTheFindings(t *testing.T) {
+func TestARepairOfErrorsFailsOnACriticalFinding(t *testing.T) {
 	chart := files{"Chart.yaml": "name: bus\nversion: 1.0.0\n", "values.yaml": "a: 1\n", "templates/r.yaml": rabbitCluster}.
 		Replacing("4.1'", "4.1', resources: {limits: {cpu: 20m}}")
 	node := files{"compose.yml": withVolume + "      - ./rabbitmq.conf:/etc/rabbitmq/rabbitmq.conf\n    cpus: 0.02\n", "rabbitmq.conf": "heartbeat = 30\n"}
@@ -51,7 +52,7 @@ func TestARepairOfErrorsPassesAndNamesTheFindings(t *testing.T) {
 			testflag.Long(t)
 			t.Chdir(filetree.NewRepository(t, c.broken))
 			c.repaired.Write(t, ".")
-			requireGate(t, "HEAD .", codeOK, `^OK(.*\n)+.*its files had errors.*now has [1-9]`)
+			requireGate(t, "HEAD .", codeFail, `^REGRESSION.*\n.*repaired cluster has a critical finding(.*\n)+.*its files had errors.*now has [1-9]`)
 		})
 	}
 }
@@ -67,6 +68,7 @@ func TestARepairHidesNoChangeOfAnotherFile(t *testing.T) {
 	t.Chdir(filetree.NewRepository(t, bus.Replacing("{name: o}", "{name: o")))
 
 	bus.Replacing("replicas: 3", "replicas: 1").Write(t, ".")
+	files{compare.DefaultAcceptFile: "bus rabbitmq.failure=servers\n"}.Write(t, ".") // the critical finding of a single node
 	requireGate(t, "HEAD .", codeFail, "^INCOMPLETE.*\n.*the change of bus.yaml cannot be judged")
 }
 
