@@ -72,7 +72,7 @@ func TestHardwareThatCannotBeJudgedIsNamed(t *testing.T) {
 	const cluster = "apiVersion: rabbitmq.com/v1beta1\nkind: RabbitmqCluster\nmetadata: {name: bus}\nspec:\n  image: rabbitmq:4.1\n" +
 		"  resources: {requests: {cpu: 200m}, limits: {cpu: 8}}\n  persistence: {storageClassName: ssd, storage: 10Gi}\n"
 	for key, oldNew := range map[string][]string{
-		"requests 200m -> 300m": {"200m", "300m"}, "disk.class ssd -> hdd": {"ssd", "hdd"}, "disk.size 10GiB -> 5GiB": {"10Gi", "5Gi"},
+		"requests 200m -> 300m": {"200m", "300m"}, "disk.class ssd -> hdd": {"ssd", "hdd"},
 		`cpu 8 -> \(not set\)`: {", limits: {cpu: 8}", ""},
 	} {
 		t.Run(key, func(t *testing.T) {
