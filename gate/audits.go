@@ -178,6 +178,7 @@ type clusterPair struct {
 	// unrecorded says that an audit is of an earlier release, which does not tell topics apart.
 	unrecorded        bool
 	changesDurability bool // see differsInDurability
+	hasSmallerVolume  bool // see compareSizes
 
 	throughput *auditrecord.Throughput // nil unless AddThroughput has given it
 	cost       auditrecord.Cost
@@ -416,7 +417,7 @@ func (p *clusterPair) noteEarlierBaseline(why i18n.Text) i18n.Text {
 // compareManaged reports the topics and durable queues whose resources were removed, because their operator then deletes them.
 func (p *clusterPair) compareManaged() {
 	was, is := p.base.Record, p.now.Record
-	before, after := groupStorage(was), groupStorage(is)
+	before, after := groupStorage(was, is), groupStorage(is, was)
 	problem := Problem{Scenario: p.name.Scenario, System: p.name.System, Class: Regression}
 	for _, name := range slices.Sorted(maps.Keys(was.Declared)) {
 		isManaged, isNamed := is.Declared[name]

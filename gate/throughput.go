@@ -103,7 +103,8 @@ func (p *clusterPair) addRateKeys() (keys, unjudged []Difference) {
 	var own []Difference
 	for _, k := range p.throughput.Keys {
 		d := Difference{Scenario: p.name.Scenario, Key: k.Name, Base: k.Base, New: k.New, at: k.At, path: p.name.path}
-		if k.IsUnjudged {
+		hasFailed := p.hasSmallerVolume && d.names(diskSize)
+		if k.IsUnjudged && !hasFailed {
 			unjudged = append(unjudged, d)
 		}
 		if !slices.ContainsFunc(p.keys, func(o Difference) bool { return o.Key == d.Key }) {

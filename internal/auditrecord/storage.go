@@ -14,6 +14,10 @@ type Storage struct {
 	Servers int        `json:"servers"`
 	At      string     `json:"at"` // file:line
 	Volumes []VolumeID `json:"volumes"`
+	// Owner is the ID for which the data is written, or else the name of the server. Audits before 0.9.0 have none, and no Sizes.
+	Owner string `json:"owner,omitempty"`
+	// Sizes are those of the first Volumes, such as 100GiB. One that the files do not state is zero.
+	Sizes []string `json:"sizes,omitempty"`
 }
 
 // Resource is the role of an object of Kubernetes or Terraform that creates a topic or a queue, whose messages are deleted with it.

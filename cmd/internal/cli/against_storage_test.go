@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"fmt"
 	"regexp"
 	"strings"
 	"testing"
@@ -122,6 +123,52 @@ func TestStorageThatIsLeftBehind(t *testing.T) {
 			verdict := requireGate(t, "HEAD .", codeFail, `^REGRESSION: 1 new problem.*\n.*left behind \(.*`+regexp.QuoteMeta(c.want))
 			require.Regexp(t, `^\S+ storage\.\S+ removed\n$`, acceptPrinted(t, verdict))
 			require.NotContains(t, verdict+requireGate(t, "HEAD .", codeOK, "accepted"), "nothing that is simulated")
+			require.NotRegexp(t, `not judged: .*volumes`, verdict)
+		})
+	}
+}
+
+func TestEachServerKeepsItsOwnVolume(t *testing.T) {
+	const broker = `  %s:
+    image: apache/kafka:4.1.0
+    environment: {KAFKA_NODE_ID: %d, KAFKA_PROCESS_ROLES: broker, KAFKA_CONTROLLER_QUORUM_VOTERS: "9@c:9093", KAFKA_LOG_DIRS: /var/lib/kafka/data}
+    volumes: ["%s:/var/lib/kafka/data"]
+`
+	write := func(names, volumes string) files {
+		text := "volumes: {red: {}, blue: {}}\nservices:\n"
+		for i, name := range strings.Fields(names) {
+			text += fmt.Sprintf(broker, name, i+1, strings.Fields(volumes)[i])
+		}
+		return files{"compose.yml": text}
+	}
+	t.Chdir(filetree.NewRepository(t, write("one two", "red blue")))
+
+	write("two one", "red blue").Write(t, ".")
+	requireGate(t, "HEAD .", codeOK, "^OK")
+
+	write("one two", "blue red").Write(t, ".")
+	verdict := requireGate(t, "HEAD .", codeFail, `left behind \(volume=red -> volume=blue, compose.yml:3; volume=blue -> volume=red, compose.yml:7\)`)
+	require.NotContains(t, verdict, "not judged")
+}
+
+func TestAVolumeThatShrinksFails(t *testing.T) {
+	jbod := strings.Replace(strimziShop, "{type: persistent-claim, size: 500Gi}",
+		"{type: jbod, volumes: [{id: 0, type: persistent-claim, size: 50Gi}, {id: 1, type: persistent-claim, size: 500Gi}]}", 1)
+	claim := strings.Replace(rabbitSet, "{name: store}}", "{name: store}, spec: {resources: {requests: {storage: 500Gi}}}}", 1)
+
+	for name, text := range map[string]string{"a node pool": strimziShop, "its second volume": jbod, "a claim": claim} {
+		t.Run(name, func(t *testing.T) {
+			start := files{"k.yaml": text}
+			t.Chdir(filetree.NewRepository(t, start))
+
+			start.Replacing("500Gi", "600Gi").Write(t, ".")
+			requireGate(t, "HEAD .", codeOK, "^OK")
+
+			start.Replacing("500Gi", "1Gi").Write(t, ".")
+			verdict := requireGate(t, "HEAD .", codeFail, `^REGRESSION: 1 new problem\n.*a volume shrinks.*disk.size 500GiB -> 1GiB, k.yaml:\d+`)
+			require.NotContains(t, verdict, "not judged")
+			require.Regexp(t, `^\S+ \w+\.disk\.size=1GiB\n$`, acceptPrinted(t, verdict))
+			requireGate(t, "HEAD .", codeOK, "accepted")
 		})
 	}
 }

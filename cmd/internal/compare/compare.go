@@ -8,7 +8,7 @@
 // Each cluster is first outlined on both sides (audit/outline.go): an outline is an audit without simulations, with a digest of the scenarios that
 // it would run. auditrecord.Pair finds its counterpart, and importer.AlignAssumptions gives the two the same guesses. If their digests are equal,
 // gate compares the outlines, so every rule that needs no run still applies. The rates have a digest of their own, because the audit's light load
-// ignores hardware and partitions. Changed keys that decide nothing come from importer/edits and importer/trace.go, and gate/edits.go names them;
+// ignores hardware and partitions. Changed keys that decide nothing come from importer/effective.go and trace.go, and gate/edits.go names them;
 // TestNoChangedKeyPassesInSilence changes each key of the importer's test deployments.
 //
 // It may import audit, capacity, importer, exit and the packages outside cmd, but not the command line.

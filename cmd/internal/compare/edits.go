@@ -10,6 +10,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/edits"
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 )
 
 // This file accounts for each changed key of a cluster: it is simulated, or harmless, or part of something that was not read.
@@ -48,6 +49,8 @@ func accountForEdits(base, now *side, clusters []*gatedCluster) {
 
 			if change, isUsed := c.findUnreadUse(now, users, e); isUsed {
 				c.source.Changed = append(c.source.Changed, change)
+			} else if change, isUnread := c.findUnreadEffect(now, e); isUnread {
+				c.source.Changed = sliceutil.AppendNew(c.source.Changed, change)
 			} else if !e.IsIdentifying() {
 				c.source.Unsimulated = append(c.source.Unsimulated, describeEdit(e, c.Model))
 			}
@@ -62,16 +65,33 @@ func (c *gatedCluster) isInReportedItem(e importer.Edit) bool {
 		own = c.pair.Reading
 	}
 
-	return slices.ContainsFunc(own.Unread, func(o importer.Omission) bool {
-		hasLine := func(s importer.Span) bool { return s.First <= entry.At.Line && entry.At.Line <= s.Last }
-		if !slices.ContainsFunc(own.Spans[o], hasLine) || filepath.Clean(o.At.File) != entry.At.File {
-			return false
-		}
-
+	return slices.ContainsFunc(listItemsAround(own, entry), func(o importer.Omission) bool {
 		isNew := !slices.ContainsFunc(c.pair.Reading.Unread, func(old importer.Omission) bool { return old.Name == o.Name })
 		hasChanged := slices.ContainsFunc(c.source.Changed, func(change auditrecord.Change) bool { return change.Name == o.Name })
 		return isNew || hasChanged
 	})
+}
+
+// listItemsAround returns what was not read, and includes an entry.
+func listItemsAround(r importer.Reading, entry *edits.Entry) []importer.Omission {
+	hasLine := func(s importer.Span) bool { return s.First <= entry.At.Line && entry.At.Line <= s.Last }
+	return slices.DeleteFunc(slices.Clone(r.Unread), func(o importer.Omission) bool {
+		return !slices.ContainsFunc(r.Spans[o], hasLine) || filepath.Clean(o.At.File) != entry.At.File
+	})
+}
+
+// findUnreadEffect returns an edit as a change of something that was not read. Its text is as it was, but a server newly gets it.
+func (c *gatedCluster) findUnreadEffect(now *side, e importer.Edit) (auditrecord.Change, bool) {
+	if e.New == nil || !e.IsEffective {
+		return auditrecord.Change{}, false
+	}
+	o := cmp.Or(listItemsAround(c.Reading, e.New)...)
+	if o.Name == "" {
+		return auditrecord.Change{}, false
+	}
+
+	why := i18n.Textf("%s has changed: %s", o.Name, o.Why)
+	return auditrecord.Change{Name: o.Name, At: wordPlace(o.At), Why: why, Path: now.nameFiles(o.At.File), Digest: digest(now.selectContent(c.Cluster, o))}, true
 }
 
 // findUnreadUsers returns, for each variable, the first unread command or file that refers to it.

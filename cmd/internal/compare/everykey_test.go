@@ -13,6 +13,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 	"golang.org/x/tools/txtar"
 
@@ -25,8 +26,8 @@ import (
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
-// This file changes each key of the importer's test deployments in turn. It finds the keys by a pattern of its own, so that a fault of
-// package edits cannot hide one.
+// This file changes, removes, adds and reorders each key of the importer's test deployments in turn. It finds the keys by a pattern of its own,
+// so that a fault of package edits cannot hide one.
 
 // testDeployment has the files of a deployment, and the names of those that are passed.
 type testDeployment struct {
@@ -233,10 +234,7 @@ func TestNoChangedKeyPassesInSilence(t *testing.T) {
 				continue
 			}
 
-			edited := maps.Clone(d.files)
-			edited[m.file] = m.text
-			now, _ := readSide(tree, edited, d.given)
-			outcome, named := judgeWithoutRuns(t, base, now, outlines)
+			outcome, named := judgeWithoutRuns(t, base, m.read(tree), outlines)
 			counts[outcome]++
 
 			at := fmt.Sprintf("%s:%d", filepath.FromSlash(m.file), m.line)
@@ -258,4 +256,92 @@ func TestNoChangedKeyPassesInSilence(t *testing.T) {
 	t.Log(counts)
 	require.Positive(t, counts["named"])
 	require.Positive(t, counts["simulated"])
+}
+
+// wholeLine matches a line with one key and a plain value.
+var wholeLine = regexp.MustCompile(`^( *)([A-Za-z][\w./-]*)(?:: +| *= *)["']?[\w./][\w./:@,-]*["']?$`)
+
+// unordered matches the files in which the order of different keys has no meaning.
+var unordered = regexp.MustCompile(`\.(ya?ml|properties|conf|cfg|tf)$`)
+
+// listLineEdits returns the deployment without each such line, and with each such line after its next sibling.
+func (d *testDeployment) listLineEdits(files []string) (removals, swaps []mutation) {
+	for _, file := range files {
+		lines := strings.Split(d.files[file], "\n")
+		for i, line := range lines[:len(lines)-1] {
+			own, next := wholeLine.FindStringSubmatch(line), wholeLine.FindStringSubmatch(lines[i+1])
+			if own == nil {
+				continue
+			}
+
+			edit := func(middle ...string) mutation {
+				return mutation{d, file, own[2], strings.Join(slices.Concat(lines[:i], middle, lines[i+2:]), "\n"), i + 1}
+			}
+			if len(lines) > 2 { // a file's only line stands for the file
+				removals = append(removals, edit(lines[i+1]))
+			}
+			isSibling := next != nil && next[1] == own[1] && next[2] != own[2]
+			if isSibling && unordered.MatchString(file) {
+				swaps = append(swaps, edit(lines[i+1], line))
+			}
+		}
+	}
+	return removals, swaps
+}
+
+// dispensable has the keys whose line can go without mention, although another value is mentioned.
+var dispensable = []string{
+	// No server gets them.
+	"dropped-setting/compose.yaml KAFKA_CFG_MIN_INSYNC_REPLICAS", "old-manifest/mq.yaml app", "helpers/charts/library/Chart.yaml name",
+	"ensemble-variants/zookeeper-dev/set.yaml kind", "ensemble-variants/zookeeper-dev/set.yaml image",
+	// They make a resource of a document, and that changes nothing of the cluster.
+	"count-equals-default/names.yaml kind", "discovery/mq.yaml kind",
+}
+
+func (m mutation) read(tree *git.Tree) *side {
+	edited := maps.Clone(m.files)
+	edited[m.file] = m.text
+	s, _ := readSide(tree, edited, m.given)
+	return s
+}
+
+func TestAddedAndRemovedKeysAreNoticedButNotTheirOrder(t *testing.T) {
+	deployments, quiet := readTestDeployments(t), readQuietKeys(t)
+	t.Chdir(filetree.NewRepository(t, files{"README": "-"}))
+	tree, err := git.Open(t.Context(), "HEAD")
+	require.NoError(t, err)
+
+	random := rand.New(rand.NewPCG(2, 2))
+	counts := map[string]int{}
+	for _, d := range deployments {
+		if random.IntN(testflag.Size(16, 1)) > 0 {
+			continue
+		}
+		base, opened := readSide(tree, d.files, d.given)
+		removals, swaps := d.listLineEdits(opened)
+		judge := func(was, is *side) string {
+			outcome, _ := judgeWithoutRuns(t, was, is, map[*side]*audit.Report{})
+			if outcome == "silent" && slices.ContainsFunc(pairInOrder(was, is), func(c *gatedCluster) bool { return len(c.source.Lines) > 0 }) {
+				outcome = "a simulated default"
+			}
+			counts[outcome]++
+			return outcome
+		}
+
+		for _, m := range removals {
+			if key := m.file + " " + m.key; !quiet[key] && !slices.Contains(dispensable, key) {
+				without := m.read(tree)
+				assert.NotEqual(t, "silent", judge(base, without), "%s:%d: %s is removed", m.file, m.line, m.key)
+				assert.NotEqual(t, "silent", judge(without, base), "%s:%d: %s is added", m.file, m.line, m.key)
+			}
+		}
+
+		for _, m := range swaps { // an unread item is still compared by its text, and a scenario by the order of its settings
+			assert.NotEqual(t, "named", judge(base, m.read(tree)), "%s:%d: %s follows its sibling", m.file, m.line, m.key)
+		}
+	}
+
+	t.Log(counts)
+	require.Positive(t, counts["named"])
+	require.Positive(t, counts["silent"])
 }

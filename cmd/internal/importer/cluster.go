@@ -256,6 +256,7 @@ func (r *clusterReader) clusters() []*Cluster {
 		c.origin.checks = r.checks
 		c.origin.cluster = k.cluster
 		c.origin.machines = machines
+		c.origin.receivers = r.listReceivers(k.model, k.cluster, machines)
 		c.Reading.Storage = r.listStorage(k.model, k.cluster, machines)
 		r.locate(machines, c)
 		c.Name, c.Title = entryName(k.cluster, k.model, out), title(k.cluster, k.model, machines)

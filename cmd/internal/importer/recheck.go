@@ -25,6 +25,8 @@ type origin struct {
 	index   int
 	texts   map[string]string
 	places  []Place
+	// receivers are its servers and resources, with what each gets.
+	receivers []*receiver
 	// allPlaces are those of the servers and topics of all clusters in the same files.
 	allPlaces []Place
 	failures  int // see countFailures

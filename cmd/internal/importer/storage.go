@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"fmt"
 	"path"
 
@@ -39,7 +40,8 @@ func (r *clusterReader) listStorage(model, cluster string, machines []*deploymen
 // listVolumes returns the volumes of the servers that keep their data.
 func listVolumes(machines []*deployment.Machine) (list []auditrecord.Storage) {
 	for _, m := range machines {
-		s := auditrecord.Storage{Role: m.Role, Servers: max(m.Count, 1), At: fmt.Sprint(m.At.File, ":", m.At.Line)}
+		s := auditrecord.Storage{Role: m.Role, Servers: max(m.Count, 1), At: fmt.Sprint(m.At.File, ":", m.At.Line),
+			Owner: source.Starred(cmp.Or(m.DataOwner(), m.Name)), Sizes: listSizes(m)}
 		if m.Role == "broker" && !deployment.IsBroker(m) {
 			s.Role = "controller"
 		}
@@ -57,6 +59,22 @@ func listVolumes(machines []*deployment.Machine) (list []auditrecord.Storage) {
 		}
 	}
 	return list
+}
+
+// listSizes returns Storage.Sizes.
+func listSizes(m *deployment.Machine) (texts []string) {
+	sizes := m.Sizes
+	if cmp.Or(sizes...) == 0 {
+		sizes = []int64{m.Space}
+	}
+	if cmp.Or(sizes...) == 0 {
+		return nil
+	}
+
+	for _, size := range sizes {
+		texts = append(texts, source.SizeText(size))
+	}
+	return texts
 }
 
 // findDirectories returns the data directories in the settings of a server that is installed on a host.

@@ -18,6 +18,9 @@ import (
 
 // This file finds out what each changed key of a deployment does to a cluster. It knows no format: a key can act through variables,
 // templates or patches, so the files are read again with another value in its place.
+//
+// Each change of the effective configuration (effective.go) is told by the edited line that gives its value. If there is none, it is an edit
+// of its own. The other edited lines are overridden, or have keys that no reader resolves.
 
 // Edit is a changed key that concerns a cluster, and is not known to be harmless.
 type Edit struct {
@@ -26,6 +29,8 @@ type Edit struct {
 	Decides []string
 	// MovesStorage says that it changes the address of stored data. That need not lose the data; only the gate can tell.
 	MovesStorage bool
+	// IsEffective says that a server or a resource is known to get another value from its line than it had before.
+	IsEffective bool
 }
 
 // The limits on how often the files of a cluster are read again. After the first, a key is taken to act as its last namesake did.
@@ -50,36 +55,147 @@ func (shared *Tracer) Trace(was, is *Cluster) (list []Edit) {
 		shared.entries, shared.tried = map[source.File][]*edits.Entry{}, map[string]bool{}
 	}
 
-	t := &clusterTracer{Tracer: shared, was: newRevision(was, before), is: newRevision(is, after), namesakes: map[string][]string{}}
+	t := &clusterTracer{Tracer: shared, was: newRevision(was, before), is: newRevision(is, after),
+		namesakes: map[string][]string{}, readings: map[trial][]*receiver{}, dependents: map[edits.Edit]map[string]bool{}}
 	t.changed = listDifferences(t.was.keys, t.is.keys)
-	found, isSingle := t.listEdits()
-	for _, e := range found {
+	return t.traceAll()
+}
+
+func (t *clusterTracer) traceAll() (list []Edit) {
+	before, after, written := t.listEntries(t.was), t.listEntries(t.is), newSides()
+	written.add(before, after)
+	lines, foreign := t.diffFiles(before, after)
+	changes, resolved := compareReceivers(t.was.origin.receivers, t.is.origin.receivers, written)
+
+	effective, edited := indexEdits(changes), indexEdits(lines)
+	changes = slices.DeleteFunc(changes, func(e edits.Edit) bool { return edited.touches(e) || t.isHarmless(e) })
+	add := func(e edits.Edit, names []string) {
+		decides := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return strings.HasPrefix(name, storageKey) })
+		list = append(list, Edit{e, decides, len(decides) < len(names), effective.touches(e)})
+	}
+
+	for _, e := range t.dropCovered(slices.Clone(lines), before, after) {
+		if resolved.repeats(e) && !effective.touches(e) { // the same receivers get the same value from another line
+			continue
+		}
 		names, isSure := t.trace(e)
-		if len(names) == 0 && !isSure && isSingle { // nothing else can have changed them
+		if len(names) == 0 && !isSure && len(lines) == 1 { // nothing else can have changed them
 			names = t.changed
 		}
-		decides := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return strings.HasPrefix(name, storageKey) })
-		list = append(list, Edit{t.is.index(e.At.File).Locate(e), decides, len(decides) < len(names)})
+		add(t.locate(e), names)
+	}
+
+	changes = t.dropCoveredByLines(changes, lines)
+	var decided [][]string
+	for _, e := range changes { // first, so that the search for places does not use up the trials
+		decided = append(decided, t.traceResolved(e))
+	}
+	lines = append(lines, foreign...)
+	for i, e := range changes {
+		add(t.pointAtCause(e, lines), decided[i])
 	}
 	return list
 }
 
-// listEdits returns the edits that need to be accounted for, and whether the cluster has only one edit of any kind.
-func (t *clusterTracer) listEdits() (list []edits.Edit, isSingle bool) {
-	before, after := t.listEntries(t.was), t.listEntries(t.is)
+func (t *clusterTracer) locate(e edits.Edit) edits.Edit { return t.is.index(e.At.File).Locate(e) }
+
+// pointAtCause moves a change of the effective configuration to the edited line on which it depends. Without one, it stays at the line that
+// now counts.
+func (t *clusterTracer) pointAtCause(e edits.Edit, lines []edits.Edit) edits.Edit {
+	i := slices.IndexFunc(lines, func(line edits.Edit) bool { return t.dependsOn(e, line) })
+	if i < 0 {
+		return t.locate(e)
+	}
+	e.At = t.locate(lines[i]).At
+	return e
+}
+
+// diffFiles returns the edits between the entries of the files that have changed.
+func (t *clusterTracer) diffFiles(before, after []*edits.Entry) (own, foreign []edits.Edit) {
+	isEqual := map[string]bool{}
+	for name, text := range t.was.texts {
+		isEqual[name] = text == t.is.texts[name]
+	}
 	selectChanged := func(entries []*edits.Entry) []*edits.Entry {
-		isEqual := map[string]bool{}
-		for name, text := range t.was.texts {
-			isEqual[name] = text == t.is.texts[name]
-		}
 		return slices.DeleteFunc(slices.Clone(entries), func(e *edits.Entry) bool { return isEqual[e.At.File] })
 	}
+	return edits.Diff(selectChanged(before), selectChanged(after))
+}
 
-	list = edits.Diff(selectChanged(before), selectChanged(after))
-	isSingle = len(list) == 1
+// dropCovered leaves out the edits that are harmless, or that only add or remove a server, a topic or a queue.
+func (t *clusterTracer) dropCovered(list []edits.Edit, before, after []*edits.Entry) []edits.Edit {
 	list = edits.DropRemoved(list, t.was.findOwnParts(t.is.Cluster), before)
 	list = edits.DropAdded(list, t.is.findOwnParts(t.was.Cluster), before, after)
-	return slices.DeleteFunc(list, func(e edits.Edit) bool { return e.Entry().IsHarmless(t.is.Model) }), isSingle
+	return slices.DeleteFunc(list, t.isHarmless)
+}
+
+func (t *clusterTracer) isHarmless(e edits.Edit) bool { return e.Entry().IsHarmless(t.is.Model) }
+
+// dropCoveredByLines returns, each once, the changes of the effective configuration for which no edited line stands. A line stands for the values
+// that are computed from it. One that selects other files or blocks does not stand for their keys, unless it is harmless, as a switch for monitoring is.
+func (t *clusterTracer) dropCoveredByLines(changes, lines []edits.Edit) []edits.Edit {
+	harmless := slices.DeleteFunc(slices.Clone(lines), func(line edits.Edit) bool { return !t.isHarmless(line) })
+	isSeen := map[string]bool{} // several servers can get one line
+	return slices.DeleteFunc(changes, func(e edits.Edit) bool {
+		isRepeated := isSeen[e.ID()]
+		isSeen[e.ID()] = true
+
+		candidates := harmless
+		if e.Entry().IsComputed || (e.Old != nil && e.Old.IsComputed) {
+			candidates = lines
+		}
+		return isRepeated || slices.ContainsFunc(candidates, func(line edits.Edit) bool { return t.dependsOn(e, line) })
+	})
+}
+
+// dependsOn reports whether the key of a resolved entry depends on an edited line.
+func (t *clusterTracer) dependsOn(e, line edits.Edit) bool {
+	if t.dependents[line] == nil {
+		t.dependents[line] = t.findDependents(line)
+	}
+	return t.dependents[line][fmt.Sprint(e.Entry().Path)]
+}
+
+// findDependents returns the paths of the resolved entries that differ if an edit is undone, or else varied.
+func (t *clusterTracer) findDependents(e edits.Edit) map[string]bool {
+	c, entry, former := t.planTrial(e)
+	if e.Old != nil && entry == e.New {
+		former = e.Old.Value
+	}
+	if _, isDone := t.readings[trial{entry, former}]; !isDone && t.trials < maxTrials {
+		t.trials++
+		t.try(c, entry, former)
+	}
+
+	paths := map[string]bool{}
+	if other := t.readings[trial{entry, former}]; other != nil {
+		changes, _ := compareReceivers(c.origin.receivers, other, sides{})
+		for _, change := range changes {
+			paths[fmt.Sprint(change.Entry().Path)] = true
+		}
+	}
+	return paths
+}
+
+// traceResolved returns the keys that depend on a change of the effective configuration. Its line need not spell its value, which
+// a trial needs, so this first looks among the changed keys.
+func (t *clusterTracer) traceResolved(e edits.Edit) []string {
+	names := slices.DeleteFunc(slices.Clone(t.changed), func(name string) bool {
+		return !t.was.isTakenFrom(name, e.Old) && !t.is.isTakenFrom(name, e.New)
+	})
+	if len(names) == 0 {
+		names, _ = t.trace(e)
+	}
+	return names
+}
+
+// isTakenFrom reports whether a key has the name of a resolved entry, or its line and a part of its value, as a version has of an image.
+func (c revision) isTakenFrom(key string, e *edits.Entry) bool {
+	if e == nil {
+		return false
+	}
+	isOnLine := slices.Contains(c.byLine[Place{File: e.From.File, Line: e.From.Line}], key)
+	return strings.HasSuffix(key, "."+strings.Join(e.Path, ".")) || (isOnLine && strings.Contains(e.Value, c.keys[key].Value))
 }
 
 // findOwnParts returns the servers, topics and queues that another revision of the cluster lacks.
@@ -279,7 +395,7 @@ func (c *Cluster) listKeys() keys {
 	}
 	for _, s := range c.Reading.Storage {
 		name := s.Role + "." + s.Stream
-		add(storageKey, Value{Name: name, Value: all[storageKey+name].Value + fmt.Sprint(s.Volumes)})
+		add(storageKey, Value{Name: name, Value: all[storageKey+name].Value + fmt.Sprint(s.Volumes, s.Sizes)})
 	}
 	return all
 }
@@ -298,10 +414,18 @@ func listDifferences(a, b keys) (names []string) {
 // clusterTracer has both sides of a cluster.
 type clusterTracer struct {
 	*Tracer
-	was, is   revision
-	changed   []string
-	trials    int
-	namesakes map[string][]string // what the latest trial of a key with each name has found
+	was, is    revision
+	changed    []string
+	trials     int
+	namesakes  map[string][]string            // what the latest trial of a key with each name has found
+	readings   map[trial][]*receiver          // what each trial has found; nil if it has failed
+	dependents map[edits.Edit]map[string]bool // see findDependents
+}
+
+// trial is a reading of the files in which an entry has its former value, or any other if that is empty.
+type trial struct {
+	entry  *edits.Entry
+	former string
 }
 
 func (t *clusterTracer) hasChanged(key string) bool {
@@ -354,6 +478,7 @@ func (t *clusterTracer) trace(e edits.Edit) (names []string, isSure bool) {
 
 // try reads a cluster with the former value of an entry. If there is none, or if it leaves no cluster, it takes another.
 func (t *clusterTracer) try(c revision, entry *edits.Entry, former string) (names []string, isUndone bool) {
+	t.readings[trial{entry, former}] = nil
 	var other *Cluster
 	if former != "" {
 		other, _ = c.readWith(entry, former)
@@ -366,6 +491,7 @@ func (t *clusterTracer) try(c revision, entry *edits.Entry, former string) (name
 		}
 		other = varied
 	}
+	t.readings[trial{entry, former}] = other.origin.receivers
 
 	isOldFinding := func(name string) bool { return strings.HasPrefix(name, findingKey) && !t.hasChanged(name) }
 	return slices.DeleteFunc(listDifferences(c.keys, other.listKeys()), isOldFinding), isUndone
@@ -373,12 +499,17 @@ func (t *clusterTracer) try(c revision, entry *edits.Entry, former string) (name
 
 var separators = strings.NewReplacer(".", "", "_", "", "-", "")
 
+// spellsKey reports whether a key of a file can stand for a setting, as KAFKA_NODE_ID does for node.id.
+func spellsKey(written, setting string) bool {
+	fold := func(name string) string { return separators.Replace(strings.ToLower(name)) }
+	return strings.HasSuffix(fold(written), fold(setting))
+}
+
 // findKeysAt returns the keys whose value the importer has taken from an entry. A line of a script can have any.
 func (c revision) findKeysAt(e *edits.Entry) (names []string) {
-	fold := func(name string) string { return separators.Replace(strings.ToLower(name)) }
 	for _, line := range slices.Compact([]int{e.At.Line, e.From.Line}) {
 		for _, name := range c.byLine[Place{File: e.At.File, Line: line}] {
-			if e.Name() == "" || strings.HasSuffix(fold(e.Name()), fold(c.keys[name].Name)) {
+			if e.Name() == "" || spellsKey(e.Name(), c.keys[name].Name) {
 				names = append(names, name)
 			}
 		}

@@ -47,6 +47,7 @@ type Container struct {
 	Store               string   // identifies the directory that holds dataDir; see mount.store
 	StoreAt             source.Place
 	Volumes             []Volume // that hold its data directories
+	Sizes               []int64  // of Volumes, or 0
 	Linked              bool     // it has links: to other services
 	RandomHostname      bool
 	NotServer           bool // see markNonServers

@@ -62,7 +62,10 @@ type Exchange struct {
 }
 
 // Binding routes the messages of an exchange.
-type Binding struct{ Vhost, Exchange, Queue, Key string }
+type Binding struct {
+	Vhost, Exchange, Queue, Key string
+	At                          source.Place // of the key
+}
 
 // SetDefaultType records the default queue type of a virtual host.
 func (b *Definitions) SetDefaultType(vhost, kind string) {

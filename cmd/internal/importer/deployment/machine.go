@@ -71,6 +71,9 @@ type Machine struct {
 	Under    string       // the key of a manifest or of values under which a setting would be added
 	Version  product.Version
 
+	Env        source.Items // of its container
+	Definition *source.Tree // its service, pod, resource or values, after all overrides and templates
+
 	Hosts         []string // its own names and addresses
 	Host          string   // servers with the same host fail together
 	Placement     Placement
@@ -105,6 +108,7 @@ type Machine struct {
 	UnnamedVolume bool         // an anonymous volume holds the data
 
 	Volumes []Volume // that hold its data, unless Disk is DiskLost
+	Sizes   []int64  // of Volumes, or 0; nil if only Space is known
 
 	Disk  Disk
 	Disks int   // log directories, 0 = not known
@@ -186,6 +190,11 @@ func Voters(list source.Items) *source.Item {
 
 // BrokerID returns the id of a Kafka server, or "".
 func BrokerID(m *Machine) string { return cmp.Or(m.Items.Get("node.id"), m.Items.Get("broker.id")) }
+
+// DataOwner returns the ID for which a server's data is written, or "". A master of RocketMQ and its slaves share one, as they can swap roles.
+func (m *Machine) DataOwner() string {
+	return cmp.Or(BrokerID(m), m.Items.Get("myid"), m.Items.Get("brokerName"))
+}
 
 // IsController says that a Kafka server has the KRaft controller role.
 func IsController(m *Machine) bool {

@@ -144,7 +144,7 @@ func (c *Container) NameVolume(dir string) {
 		if v["directory"] == "."+source.UnknownValue {
 			v["directory"] = below
 		}
-		c.Volumes = append(c.Volumes, v)
+		c.Volumes, c.Sizes = append(c.Volumes, v), append(c.Sizes, m.Size)
 	}
 }
 

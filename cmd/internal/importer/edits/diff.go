@@ -42,7 +42,7 @@ func listPaths(entries []*Entry) paths {
 	return all
 }
 
-func fileBlock(e *Entry) string { return "\n\n" + e.At.File }
+func fileBlock(e *Entry) string { return "\n\n" + e.file }
 
 // findMissingParent returns the path of the outermost key above an entry that the paths lack; nil if they have all.
 func (p paths) findMissingParent(e *Entry) []string {
@@ -67,48 +67,31 @@ func (p paths) isFilledIn(e *Entry) bool { return e.IsEmpty && p[joinPath(e.Path
 
 // findSuccessors returns the entry that each old one has become, if any. The surest signs come first.
 func findSuccessors(before, after []*Entry, was, is paths) map[*Entry]*Entry {
-	successors, taken := map[*Entry]*Entry{}, map[*Entry]bool{}
-	// match pairs the remaining entries that have the same sign. It passes over those with an empty one.
-	match := func(sign func(e *Entry, other paths) string) {
-		waiting := map[string][]*Entry{}
-		for _, e := range after {
-			if !taken[e] {
-				key := sign(e, was)
-				waiting[key] = append(waiting[key], e)
-			}
+	numbers := numberElements(before, after)
+	key := func(e *Entry) string { return fmt.Sprintln(numbers[e.element], joinPath(e.Path)) }
+
+	// Below a name that only one side has, the entries are paired by their own keys. Any other key has a meaning, as limits and requests do.
+	ifRenamed := func(e *Entry, sign string) string {
+		parent := slices.Concat(was.findMissingParent(e), is.findMissingParent(e)) // its own side lacks none
+		if !endsWithName(parent) && !collection.MatchString(lastOf(parent)) {
+			return ""
 		}
-		for _, old := range before {
-			if successors[old] != nil {
-				continue
-			}
-			if key := sign(old, is); key != "" && len(waiting[key]) > 0 {
-				successors[old], taken[waiting[key][0]] = waiting[key][0], true
-				waiting[key] = waiting[key][1:]
-			}
-		}
+		return sign
 	}
 
-	match(func(e *Entry, _ paths) string { return e.At.File + "\n" + joinPath(e.Path) + "=" + e.Value })
-	match(func(e *Entry, _ paths) string { return e.At.File + "\n" + joinPath(e.Path) })
-	match(func(e *Entry, _ paths) string { return joinPath(e.Path) + "=" + e.Value })
-	match(func(e *Entry, _ paths) string { return joinPath(e.Path) })
-	// Below a name that only one side has, the entries are paired by their own keys. Any other key has a meaning, as limits and requests do.
-	renamed := func(sign func(*Entry) string) func(*Entry, paths) string {
-		return func(e *Entry, other paths) string {
-			if parent := other.findMissingParent(e); !endsWithName(parent) && !collection.MatchString(lastOf(parent)) {
-				return ""
-			}
-			return sign(e)
-		}
-	}
-	match(renamed(func(e *Entry) string { return e.Name() + "=" + e.Value }))
-	match(renamed(func(e *Entry) string { return fmt.Sprintln(e.At.File, e.Name(), e.OfCluster) }))
-	return successors
+	return Pair(before, after,
+		func(e *Entry) string { return e.file + "\n" + key(e) + e.Value },
+		func(e *Entry) string { return e.file + "\n" + key(e) },
+		func(e *Entry) string { return key(e) + e.Value },
+		key,
+		func(e *Entry) string { return ifRenamed(e, e.Name()+"="+e.Value) },
+		func(e *Entry) string { return ifRenamed(e, fmt.Sprintln(e.file, e.Name(), e.OfCluster)) })
 }
 
-// Diff returns the edits that concern the cluster on either side. An entry that has only moved, within a file, to another one or with
-// a renamed service or resource, is no edit.
-func Diff(before, after []*Entry) (edits []Edit) {
+// Diff returns the edits that concern the cluster on either side, and the others. An entry that has only moved, within a file, to another one
+// or with a renamed service or resource, is no edit. Whether a server then gets another value shows in the entries of Resolve.
+func Diff(before, after []*Entry) (own, foreign []Edit) {
+	var edits []Edit
 	was, is := listPaths(before), listPaths(after)
 	successors, taken := findSuccessors(before, after, was, is), map[*Entry]bool{}
 	shifts := map[string]int{} // by how many lines the latest entry of each file has moved
@@ -120,15 +103,15 @@ func Diff(before, after []*Entry) (edits []Edit) {
 		}
 
 		switch {
-		case e == nil && old.OfCluster && !is.isFilledIn(old):
+		case e == nil && !is.isFilledIn(old):
 			at := source.Place{File: old.At.File, Line: max(1, old.At.Line+shifts[old.At.File]), Col: 1}
 			edits = append(edits, Edit{Old: old, At: at, Block: is.findBlock(old)})
-		case e != nil && e.Value != old.Value && (e.OfCluster || old.OfCluster):
+		case e != nil && e.Value != old.Value:
 			edits = append(edits, Edit{Old: old, New: e, At: e.From})
 		}
 	}
 	for _, e := range after {
-		if !taken[e] && e.OfCluster && !was.isFilledIn(e) {
+		if !taken[e] && !was.isFilledIn(e) {
 			edits = append(edits, Edit{New: e, At: e.At, Block: was.findBlock(e)})
 		}
 	}
@@ -136,5 +119,12 @@ func Diff(before, after []*Entry) (edits []Edit) {
 	slices.SortStableFunc(edits, func(a, b Edit) int {
 		return cmp.Or(cmp.Compare(a.At.File, b.At.File), cmp.Compare(a.At.Line, b.At.Line))
 	})
-	return edits
+	for _, e := range edits {
+		if e.Entry().OfCluster || (e.Old != nil && e.Old.OfCluster) {
+			own = append(own, e)
+		} else {
+			foreign = append(foreign, e)
+		}
+	}
+	return own, foreign
 }

@@ -1,7 +1,8 @@
 // Package edits finds the keys that differ between two revisions of a deployment's files, and tells which of them concern a cluster.
 //
 // It splits the files into entries without evaluating them (entries.go, terraform.go), so it also sees what no reader takes and what another
-// file overrides. scope.go selects the entries of a cluster, and diff.go compares those of two revisions.
+// file overrides. scope.go selects the entries of a cluster. What each server and resource gets in the end becomes entries too (resolved.go).
+// diff.go compares either kind between two revisions.
 package edits
 
 import (
@@ -28,8 +29,12 @@ type Entry struct {
 	IsEmpty bool
 	// OfCluster says that it configures the cluster; see Select.
 	OfCluster bool
+	// IsComputed says of a resolved entry that its line does not spell its value, which comes from a variable or a template; see Anchor.
+	IsComputed bool
 
-	unit *unit
+	unit    *unit
+	element *element // the innermost one
+	file    string   // in which Split has found it; "" if it is resolved
 }
 
 // Name returns its own key; "" for a line of text.
@@ -79,6 +84,8 @@ type cursor struct {
 	// variable is where in path the name of a variable begins, or -1.
 	variable int
 	unit     *unit
+	element  *element
+	file     string
 }
 
 func (c cursor) below(keys ...string) cursor {
@@ -88,6 +95,14 @@ func (c cursor) below(keys ...string) cursor {
 
 func (c cursor) inUnit(kind unitKind, name string) cursor {
 	c.unit = &unit{kind: kind, name: name, parent: c.unit, lines: map[int]bool{}}
+	return c
+}
+
+func (c cursor) inElement() cursor {
+	c.element = &element{parent: c.element, file: c.file, path: joinPath(c.path)}
+	if c.element.parent != nil {
+		c.element.depth = c.element.parent.depth + 1
+	}
 	return c
 }
 
@@ -107,7 +122,7 @@ var (
 // Split returns the entries of a file.
 func Split(name, text string) []*Entry {
 	s, at := &splitter{}, source.StartOf(name)
-	root := cursor{variable: -1}
+	root := cursor{variable: -1, file: name}
 	isTemplate := chartTemplate.MatchString(filepath.ToSlash(name)) && strings.Contains(text, "{{")
 
 	switch {
@@ -121,7 +136,7 @@ func Split(name, text string) []*Entry {
 }
 
 func (s *splitter) add(c cursor, value string, at, from source.Place) {
-	e := &Entry{Path: c.path, Value: strings.Join(strings.Fields(value), " "), At: at, From: from, unit: c.unit}
+	e := &Entry{Path: c.path, Value: strings.Join(strings.Fields(value), " "), At: at, From: from, unit: c.unit, element: c.element, file: c.file}
 	if c.variable >= 0 {
 		e.Variable = strings.Join(c.path[c.variable:], ".")
 	}
@@ -280,7 +295,7 @@ func (s *splitter) addElement(c cursor, t *source.Tree) {
 	if name != "" {
 		c = c.below("[" + t.Str("vhost") + name + "]")
 	}
-	s.addTree(c, t, t.At)
+	s.addTree(c.inElement(), t, t.At)
 }
 
 // splitAssignment returns the whole line as the value if it has no key. A line of a private key can end with "=", and is no assignment.

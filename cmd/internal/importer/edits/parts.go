@@ -20,8 +20,13 @@ var (
 	ofOneServer = lazyregexp.New(`(?i)((broker|node|my|server)[._]?id|name|listeners|ports?|ip\d?|address|volumes|dirs?)$`)
 )
 
-// IsIdentifying reports whether an edit only says what a new or removed block is.
-func (e Edit) IsIdentifying() bool { return e.Block != "" && identifying.MatchString(e.Entry().Name()) }
+// IsIdentifying reports whether an edit only says what a new or removed block is. The bare name of a Compose volume is such a block,
+// and its mounts tell the change.
+func (e Edit) IsIdentifying() bool {
+	entry := e.Entry()
+	isBareVolume := entry.Value == "" && entry.unit.kind == resource && slices.Equal(entry.Path, []string{"volumes", entry.unit.name})
+	return isBareVolume || (e.Block != "" && identifying.MatchString(entry.Name()))
+}
 
 // DropRemoved leaves out the edits that remove some parts. before has all entries of the revision that had them.
 func DropRemoved(list []Edit, removed Parts, before []*Entry) []Edit {

@@ -62,7 +62,7 @@ func (s *splitter) addBody(c cursor, body *hclsyntax.Body, text string) {
 		if len(b.Body.Attributes)+len(b.Body.Blocks) == 0 {
 			s.addEmpty(c.below(b.Type), startOf(b.TypeRange))
 		}
-		s.addBody(c.below(b.Type).below(b.Labels...), b.Body, text)
+		s.addBody(c.below(b.Type).below(b.Labels...).inElement(), b.Body, text)
 	}
 }
 
@@ -81,7 +81,7 @@ func (s *splitter) addExpression(c cursor, expr hclsyntax.Expression, key hcl.Ra
 			s.addEmpty(c, startOf(key))
 		}
 		for _, element := range e.Exprs {
-			s.addExpression(c, element, element.Range(), text)
+			s.addExpression(c.inElement(), element, element.Range(), text)
 		}
 		return
 	case *hclsyntax.FunctionCallExpr:

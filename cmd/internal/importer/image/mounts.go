@@ -221,7 +221,7 @@ func diskOf(c *deployment.Container, dirs, usual []string) deployment.Disk {
 	}
 	identifyStore(c, dirs, usual)
 	if kept {
-		c.Volumes = nil
+		c.Volumes, c.Sizes = nil, nil
 		for _, dir := range source.Distinct(append([]string{c.DataDir}, dirs...)) {
 			c.NameVolume(dir)
 		}

@@ -134,6 +134,7 @@ func (r *Reader) readServer(c *deployment.Container, m *deployment.Machine) {
 	r.ReadTools(c)
 	s := r.NewServer(c, m, cmp.Or(c.KnownImage(), &product.Preset{}))
 	m.Version, m.TLS = s.version(), deployment.TLSOfOptions(s.Env)
+	m.Env, m.Definition = c.Env, c.Definition
 	var unlisted []*deployment.Mount
 	s.Files, unlisted = r.ConfigFiles(c)
 	switch {
@@ -175,7 +176,8 @@ func (r *Reader) readServer(c *deployment.Container, m *deployment.Machine) {
 
 // describeVolume notes the size of the volume with the data, or that it is an anonymous one.
 func describeVolume(c *deployment.Container, m *deployment.Machine) {
-	m.Store, m.StoreAt, m.Volumes = c.Store, c.StoreAt, c.Volumes
+	m.Store, m.StoreAt = c.Store, c.StoreAt
+	m.Volumes, m.Sizes = c.Volumes, c.Sizes
 	if m.Disk == deployment.DiskKept {
 		v := cmp.Or(c.AssumedVolume, c.VolumeAt(c.DataDir), &deployment.Mount{})
 		m.Space, m.DiskClass = v.Size, v.Class

@@ -325,7 +325,8 @@ func (r *Reader) Declared(kind string, t *source.Tree) bool {
 	case "exchange":
 		b.SetExchange(t.Str("vhost"), t.Str("name"), t.Str("type"))
 	case "binding":
-		b.Bindings = append(b.Bindings, deployment.Binding{Vhost: t.Str("vhost"), Exchange: t.Str("source"), Queue: t.Str("destination"), Key: t.Str("routing_key")})
+		b.Bindings = append(b.Bindings, deployment.Binding{Vhost: t.Str("vhost"), Exchange: t.Str("source"), Queue: t.Str("destination"),
+			Key: t.Str("routing_key"), At: t.PlaceOf("routing_key")})
 		return true
 	default:
 		return kind == "user" || kind == "permission" || kind == "vhost"

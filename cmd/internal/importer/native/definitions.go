@@ -65,7 +65,8 @@ func (r *Reader) ReadDefinitions(t *source.Tree) {
 	}
 	for _, x := range t.Items("bindings") {
 		if x.Str("destination_type") == "queue" {
-			b.Bindings = append(b.Bindings, deployment.Binding{Vhost: x.Str("vhost"), Exchange: x.Str("source"), Queue: x.Str("destination"), Key: x.Str("routing_key")})
+			b.Bindings = append(b.Bindings, deployment.Binding{Vhost: x.Str("vhost"), Exchange: x.Str("source"), Queue: x.Str("destination"),
+				Key: x.Str("routing_key"), At: x.PlaceOf("routing_key")})
 		}
 	}
 	for _, p := range t.Items("policies") {

@@ -480,7 +480,8 @@ func (t *task) declare() {
 		t.r.Out.Definitions.SetExchange(vhost, args.Str("name"), args.Str("type")+args.Str("exchange_type"))
 	default:
 		t.r.Out.Definitions.Bindings = append(t.r.Out.Definitions.Bindings, deployment.Binding{Vhost: vhost,
-			Exchange: args.Str("name") + args.Str("source"), Queue: args.Str("destination") + args.Str("dest"), Key: args.Str("routing_key")})
+			Exchange: args.Str("name") + args.Str("source"), Queue: args.Str("destination") + args.Str("dest"),
+			Key: args.Str("routing_key"), At: args.PlaceOf("routing_key")})
 	}
 	if !known {
 		t.r.Log.Unread("rabbitmq", t.module.At, t.module.Name, "this command changes topics, queues, policies or settings in a way that was not read")

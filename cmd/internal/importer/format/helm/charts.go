@@ -210,7 +210,8 @@ func (c *chartReader) limitsOf(part *source.Tree) deployment.Resources {
 
 // machine returns the servers of a part of the chart. replicas are the keys that can hold their number.
 func (c *chartReader) machine(name, role string, part *source.Tree, replicas ...string) *deployment.Machine {
-	m := &deployment.Machine{Model: c.model, Role: role, Name: name, Style: product.YamlStyle, Counted: true, At: source.OrPlace(part.Place(), c.At)}
+	m := &deployment.Machine{Model: c.model, Role: role, Name: name, Style: product.YamlStyle, Counted: true, At: source.OrPlace(part.Place(), c.At),
+		Definition: part}
 	var count *source.Tree
 	for _, k := range replicas {
 		count = cmp.Or(count, part.Get(strings.Split(k, ".")...))

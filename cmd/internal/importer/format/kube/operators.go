@@ -21,7 +21,7 @@ import (
 
 // machineOf returns the machine that a resource describes. spec holds its replicas and resources.
 func (r *Reader) machineOf(t, spec *source.Tree, model, role string) *deployment.Machine {
-	m := &deployment.Machine{Model: model, Role: role, Name: source.NameOf(t), Style: product.YamlStyle, Counted: true, At: t.At}
+	m := &deployment.Machine{Model: model, Role: role, Name: source.NameOf(t), Style: product.YamlStyle, Counted: true, At: t.At, Definition: spec}
 	r.SetCount(m, spec.Get("replicas"), 1)
 	m.Resources = deployment.LimitsOf(spec.Get("resources"))
 	m.Volumes = []deployment.Volume{addressOf(t)} // operators name their claims after the resource
@@ -361,7 +361,7 @@ func (r *Reader) topology(t *source.Tree, kind string) {
 	case "Binding":
 		if spec.Str("destinationType") == "queue" {
 			b.Bindings = append(b.Bindings, deployment.Binding{Vhost: spec.Str("vhost"), Exchange: spec.Str("source"),
-				Queue: spec.Str("destination"), Key: spec.Str("routingKey")})
+				Queue: spec.Str("destination"), Key: spec.Str("routingKey"), At: spec.PlaceOf("routingKey")})
 		}
 	}
 }

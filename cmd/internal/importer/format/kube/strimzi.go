@@ -25,8 +25,9 @@ func storage(m *deployment.Machine, t *source.Tree, cluster, pool string) {
 		volumes = []*source.Tree{t}
 	}
 	namespace := m.Volumes[0]["namespace"]
-	m.Disks, m.Volumes = len(volumes), nil
+	m.Disks, m.Volumes, m.Sizes = len(volumes), nil, nil
 	for _, v := range volumes {
+		size, _ := source.BytesOf(v.Str("size"))
 		switch v.Str("type") {
 		case "ephemeral":
 			m.Disk = deployment.DiskLost
@@ -34,10 +35,9 @@ func storage(m *deployment.Machine, t *source.Tree, cluster, pool string) {
 			m.Disk = max(m.Disk, deployment.DiskKept)
 			id := cmp.Or(v.Str("id"), source.UnknownValue)
 			m.Volumes = append(m.Volumes, deployment.Volume{"Kafka": cluster, "namespace": namespace, "KafkaNodePool": pool, "id": id})
+			m.Sizes = append(m.Sizes, size)
 		}
-		if size, ok := source.BytesOf(v.Str("size")); ok && m.Space == 0 {
-			m.Space = size
-		}
+		m.Space = cmp.Or(m.Space, size)
 		m.DiskClass = cmp.Or(m.DiskClass, v.Str("class"))
 	}
 }
