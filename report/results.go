@@ -20,6 +20,11 @@ type measure struct {
 	fixed bool
 	// isDrawn says that its title and cells need a font of fixed width.
 	isDrawn bool
+	// figures are what its cells show, and better is the direction in which they improve: -1 less, 1 more, 0 neither.
+	figures []figureOf
+	better  int
+	// side is set in a column of downtime.
+	side result.Side
 }
 
 // row is that of a system, or that of its medians.
@@ -152,8 +157,8 @@ func (t *table) measures(rows []row) []measure {
 		}
 		all[0].cells = append(all[0].cells, name)
 	}
-	add := func(title string, fixed bool, value func(row) cell) {
-		m := measure{column: column{Title: title, Right: true}, fixed: fixed}
+	add := func(title string, m measure, value func(row) cell) {
+		m.column = column{Title: title, Right: true}
 		for _, y := range rows {
 			switch {
 			case len(y.everySeed) > 0:
@@ -166,22 +171,33 @@ func (t *table) measures(rows []row) []measure {
 		}
 		all = append(all, m)
 	}
-	add(t.say(labelWritesStopped), true, func(y row) cell { return t.stopCell(y, result.WriteSide) })
-	add(t.say(labelDeliveriesStopped), true, func(y row) cell { return t.stopCell(y, result.ReadSide) })
+	add(t.say(labelWritesStopped), measureStops(result.WriteSide), func(y row) cell { return t.stopCell(y, result.WriteSide) })
+	add(t.say(labelDeliveriesStopped), measureStops(result.ReadSide), func(y row) cell { return t.stopCell(y, result.ReadSide) })
 	for i := range harmColumns {
 		c := &harmColumns[i]
 		if fixed := c.Harm == result.HarmLost || c.Harm == result.HarmFailed; fixed || t.hasColumn(c) {
-			add(t.nameColumn(c), fixed, func(y row) cell { return t.harmCell(y, c) })
+			add(t.nameColumn(c), measure{fixed: fixed, figures: []figureOf{c.count}, better: -1}, func(y row) cell { return t.harmCell(y, c) })
 		}
 	}
 	if !t.s.ratesByPhase() {
-		add(t.nameBeside(labelThroughput), false, func(y row) cell { return cell{text: t.rangeText(y.figure(keptThroughput), rateText)} })
+		m := measure{figures: []figureOf{keptThroughput}, better: 1}
+		add(t.nameBeside(labelThroughput), m, func(y row) cell { return cell{text: t.rangeText(y.figure(keptThroughput), rateText)} })
 	}
 	for _, name := range t.s.asked() {
-		value := func(v result.Number) string { return tableValue(name, v) }
-		add(name, false, func(y row) cell { return cell{text: t.rangeText(y.figure(metricOf(name)), value)} })
+		add(name, measureMetric(name), func(y row) cell { return t.rangeCell(y, name) })
 	}
 	return all
+}
+
+// measureMetric returns the column of a metric, as yet without title and cells.
+func measureMetric(name string) measure {
+	m, _ := result.LookupMetric(name)
+	return measure{figures: []figureOf{metricOf(name)}, better: m.Better}
+}
+
+// rangeCell is the range of a metric.
+func (t *table) rangeCell(y row, name string) cell {
+	return cell{text: t.rangeText(y.figure(metricOf(name)), func(v result.Number) string { return tableValue(name, v) })}
 }
 
 // hasColumn reports whether a harm is notable with some seed of some system. Beside the timeline, or an expectation on it, any amount is.

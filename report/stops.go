@@ -38,6 +38,15 @@ func (d duration) figure(r *result.Result) (result.Number, bool) {
 	return d.of(s).Length, ok || d.of(s).Length > 0
 }
 
+// measureStops returns the column of a side, as yet without title and cells.
+func measureStops(side result.Side) measure {
+	m := measure{fixed: true, figures: []figureOf{duration{side, stopOf}.figure}, better: -1, side: side}
+	for _, k := range incidentKinds {
+		m.figures = append(m.figures, duration{side, k.of}.figure)
+	}
+	return m
+}
+
 // stopCell is the longest stop of a side. Each kind of incident gets a further line if an end of its range is beyond those of the lines above.
 func (t *table) stopCell(y row, side result.Side) cell {
 	stop := duration{side, stopOf}

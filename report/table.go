@@ -326,10 +326,7 @@ func (t *table) footer() {
 		t.paragraph(cell{}, cell{text: text}, 2)
 	}
 	t.printLesson()
-	t.expectations(t.o.Verbose)
-	for _, text := range t.bySystem(t.seedWarnings) {
-		t.paragraph(cell{"  ! ", bad}, cell{text: text}, 4)
-	}
+	t.printVerdict()
 	if !t.o.detailed() {
 		t.hints()
 	} else if line := t.whatIf(); line != "" {
@@ -337,6 +334,14 @@ func (t *table) footer() {
 	}
 	t.line(t.st.paint(faint, t.say(labelReproduce)), " ", t.command())
 	t.printSeeAlso()
+}
+
+// printVerdict prints the expectations, and the other seeds that prove nothing or violate a guarantee.
+func (t *table) printVerdict() {
+	t.expectations(t.o.Verbose)
+	for _, text := range t.bySystem(t.seedWarnings) {
+		t.paragraph(cell{"  ! ", bad}, cell{text: text}, 4)
+	}
 }
 
 // hints prints the ways to learn more, as many in a line as fit.

@@ -2,12 +2,13 @@ package report
 
 import (
 	"io"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/internal/base/textfile"
+	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -16,36 +17,115 @@ func WriteWhatIf(w io.Writer, f *result.WhatIf, format string, o Options) error 
 	if format == "json" {
 		return textfile.WriteJSON(w, f)
 	}
-	p, st, l := newPage(w), newStyle(o), languageOf(o.Lang)
-	p.line(l.say("%s: what if %s", st.paint(strong, f.Scenario), strings.Join(f.Change, ", ")))
-	for _, pair := range f.Pairs {
-		p.line()
-		p.line(l.say("%s, seed %d", st.paint(strong, pair.System), pair.Seed))
-		if pair.Before == result.Invalid || pair.After == result.Invalid {
-			p.line("  ", st.paint(loud, l.say("One of the runs is INVALID, so the comparison proves nothing.")))
-		}
-		changes(p, st, pair, o)
-		if len(pair.Failed) > 0 {
-			p.line("  ", l.say("These expectations describe the original settings and no longer hold:"))
-		}
-		for _, e := range pair.Failed {
-			p.line("    ", l.say("%s (now %s)", e.Check, l.in(e.ActualText())))
-		}
-		for _, said := range l.divergence(pair.FirstEvent) {
-			indent := "  "
-			for _, line := range layout.Wrap(said, o.columns()-4) {
-				p.line(indent, line)
-				indent = "    "
-			}
+
+	t := newTable(w, f.After, o, o.columns())
+	changed := sections(t.f)[0]
+	t.paragraph(cell{}, cell{t.say("%s: what if %s", f.Scenario, strings.Join(f.Change, ", ")), strong}, 2)
+	for _, before := range sections(t.localised(f.Before))[0].systems {
+		after := changed.systems[slices.IndexFunc(changed.systems, func(y *system) bool { return y.name == before.name })]
+		t.s = &section{Scenario: changed.Scenario, seeds: changed.seeds, systems: []*system{before, after}, expected: changed.expected}
+		t.line()
+		t.printChange(before, after)
+		if o.Verbose {
+			first := slices.IndexFunc(f.Pairs, func(p result.WhatIfPair) bool { return p.System == before.name })
+			t.items(t.divergence(f.Pairs[first]))
 		}
 	}
-	return p.Flush()
+
+	t.s = changed
+	t.printAlarms()
+	t.line()
+	if f.Before.Worst() == result.Invalid {
+		t.paragraph(cell{}, cell{t.say("A run without the change is INVALID, so the comparison proves nothing."), loud}, 2)
+	}
+	t.printVerdict()
+	t.line(t.st.paint(faint, t.say("Full report:")), " ", t.command())
+	return t.Flush()
+}
+
+// printChange prints the table of results of one system on its side: a row for each column, and the direction of its change.
+func (t *table) printChange(before, after *system) {
+	rows := []row{{system: before}, {system: after}}
+	all := t.measures(rows)
+	all = slices.Concat(all[3:], all[1:3]) // messages come before downtime, as in the table
+	addMetric := func(title, name string) {
+		m := measureMetric(name)
+		m.Title, m.cells = title, []cell{t.rangeCell(rows[0], name), t.rangeCell(rows[1], name)}
+		all = append(all, m)
+	}
+	addMetric(t.say("median ack latency"), "p50") // it is the usual cost of a safer setting
+	if t.o.Verbose {
+		for _, name := range listDiffering(before, after) {
+			addMetric(name, name)
+		}
+	}
+
+	var cells [][]cell
+	for _, m := range all {
+		cells = append(cells, []cell{{text: unbroken(t.oneLine(m.Title))}, m.cells[0], m.cells[1], t.wordDirection(m, before, after)})
+	}
+	t.titled(after.name, t.wordSeeds(after), 2)
+	cols := []column{{}, {Title: t.say(labelBefore), Right: true}, {Title: t.say(labelAfter), Right: true}, {}}
+	t.table(gridOf(t.st, cols, cells), "  ", t.width)
+}
+
+func (t *table) wordSeeds(y *system) string {
+	if n := len(y.everySeed); n > 1 {
+		return t.say("ranges over %d seeds", n)
+	}
+	return t.say("one seed cannot tell a change from chance; %s runs more", unbroken("--other-seeds N"))
+}
+
+// listDiffering names the metrics that have another range after a change.
+func listDiffering(before, after *system) []string {
+	all := result.Metrics{}
+	for _, r := range slices.Concat(before.everySeed, after.everySeed) {
+		maps.Copy(all, r.Metrics)
+	}
+	return slices.DeleteFunc(all.Names(), func(name string) bool {
+		return collect(before.everySeed, metricOf(name)) == collect(after.everySeed, metricOf(name))
+	})
+}
+
+// wordDirection says "better" or "worse" if a figure of a column has moved that way, and none the other way.
+func (t *table) wordDirection(m measure, before, after *system) cell {
+	var falls, rises bool
+	for _, figure := range m.figures {
+		was, is := collect(before.everySeed, figure), collect(after.everySeed, figure)
+		falls, rises = falls || is.liesBelow(was), rises || was.liesBelow(is)
+	}
+
+	lower := before
+	if falls {
+		lower = after
+	}
+	isLowerBound := m.side != "" && slices.ContainsFunc(lower.everySeed, func(r *result.Result) bool { return impact.FindOpen(r, m.side) != nil })
+	isVisible := m.cells[0].text != m.cells[1].text
+	switch {
+	case falls == rises || m.better == 0:
+	case isLowerBound || !isVisible:
+	case rises == (m.better > 0):
+		return cell{t.say("better"), good}
+	default:
+		return cell{t.say("worse"), bad}
+	}
+	return cell{}
+}
+
+// liesBelow reports whether a range is lower than another by more than chance. The two may touch, as those of no loss and of a loss on
+// some seeds do. The range of a few seeds is too narrow, so the higher must also reach clearly further; one seed has no range at all.
+func (s stat) liesBelow(other stat) bool {
+	if s.n < 2 || other.n < 2 || s.max.Cmp(other.min) > 0 {
+		return false
+	}
+	return !s.max.IsNever() && (other.max.IsNever() || impact.Exceeds(other.max, s.max))
 }
 
 // divergence says where two runs first differ.
-func (l language) divergence(at *result.Parting) []string {
+func (l language) divergence(pair result.WhatIfPair) []string {
+	at := pair.FirstEvent
 	if at == nil {
-		return []string{l.say("Both runs have the same events.")}
+		return []string{l.say("With seed %d, both runs have the same events.", pair.Seed)}
 	}
 	event := func(e *result.Event) string {
 		if e == nil {
@@ -54,7 +134,7 @@ func (l language) divergence(at *result.Parting) []string {
 		return strings.TrimRight(unbroken(e.T.Fixed(3)+" s "+e.Host+" "+e.Kind)+" "+l.in(e.Message()), " ")
 	}
 	return []string{
-		l.say("The first event that differs:"),
+		l.say("The first event that differs with seed %d:", pair.Seed),
 		l.say(colon, labelBefore, event(at.Before)), l.say(colon, labelAfter, event(at.After)),
 	}
 }
@@ -63,96 +143,6 @@ const (
 	labelBefore i18n.Msg = "before"
 	labelAfter  i18n.Msg = "after"
 )
-
-// aspects are the questions that a change of settings is asked, each with its metrics; all others only
-// stand in the verbose form.
-var aspects = []struct {
-	title   i18n.Msg
-	metrics []string
-}{
-	{"availability", []string{"write_degraded", "read_degraded", "read_lagging", "write_served", "read_served", "split_brain", "problems"}},
-	{"messages", []string{"acked", "lost", "stranded", "skipped", "failed_sends", "weak_acks", "duplicates", "reordered",
-		"phantom", "corrupted", "violations", "rpo"}},
-	{"latency", []string{"p50", "p99", "e2e_p50", "e2e_p99"}},
-	{"rates and bytes", []string{"kept_throughput", "throughput", "delivered_rate", "network_bytes", "amplification", "disk_bytes", "fsyncs"}},
-}
-
-// changes prints the downtime and the metrics that differ, by aspect: before, after, and whether that is better.
-func changes(p page, st style, pair result.WhatIfPair, o Options) {
-	var rows [][]cell
-	var lastTitle i18n.Msg
-	l := languageOf(o.Lang)
-	addRow := func(title i18n.Msg, name string, c result.Change) {
-		head := ""
-		if title != lastTitle {
-			head, lastTitle = unbroken(title.In(o.Lang)), title
-		}
-		word, colour := "", plain
-		switch d := c.After.Cmp(c.Before) * c.Better; {
-		case d > 0:
-			word, colour = l.say("better"), good
-		case d < 0:
-			word, colour = l.say("worse"), bad
-		}
-		before, after := valueIn(o.Lang, c.Metric, c.Before), valueIn(o.Lang, c.Metric, c.After)
-		rows = append(rows, []cell{{head, faint}, {text: name}, {text: before}, {text: after}, {word, colour}})
-	}
-	addDowntime := func(name string, before, after result.Number) {
-		if c := (result.Change{Metric: "write_downtime", Before: before, After: after, Better: -1}); tells(c) { // the metric only gives the unit
-			addRow(aspects[0].title, unbroken(name), c)
-		}
-	}
-	addDowntime(l.say("write downtime (incl. partial)"), pair.DowntimeBefore.Writes, pair.DowntimeAfter.Writes)
-	addDowntime(l.say("read downtime (incl. partial)"), pair.DowntimeBefore.Reads, pair.DowntimeAfter.Reads)
-
-	left := slices.Clone(pair.Changes)
-	put := func(title i18n.Msg, wanted func(result.Change) bool) {
-		for _, c := range pair.Changes {
-			if wanted(c) {
-				left = slices.DeleteFunc(left, func(o result.Change) bool { return o.Metric == c.Metric })
-				addRow(title, c.Metric, c)
-			}
-		}
-	}
-	for _, a := range aspects {
-		put(a.title, func(c result.Change) bool {
-			name, _, _ := strings.Cut(c.Metric, ".")
-			return slices.Contains(a.metrics, name) && (o.Verbose || tells(c))
-		})
-	}
-	if o.Verbose {
-		rest := slices.Clone(left)
-		put("others", func(c result.Change) bool { return slices.Contains(rest, c) })
-	}
-	if len(rows) > 0 {
-		cols := []column{{}, {}, {Title: l.say(labelBefore), Right: true}, {Title: l.say(labelAfter), Right: true}, {}}
-		p.table(gridOf(st, cols, rows), "  ", o.columns())
-	}
-	if n := len(left); n > 0 && !o.Verbose {
-		p.line("  ", st.paint(faint, l.say("-v lists %d more metrics that differ.", n)))
-	}
-}
-
-// tells says whether a change is more than a shift by a few microseconds: any change of a count of
-// messages is, of anything else one of a hundredth.
-func tells(c result.Change) bool {
-	if valueText(c.Metric, c.Before) == valueText(c.Metric, c.After) {
-		return false
-	}
-	m, _ := result.LookupMetric(c.Metric)
-	if m.Unit == result.UnitCount && c.Metric != "fsyncs" || c.Before.IsNever() || c.After.IsNever() {
-		return true
-	}
-	return 100*max(c.After-c.Before, c.Before-c.After) >= max(c.Before, c.After)
-}
-
-// valueIn is valueText in a language.
-func valueIn(lang, metric string, v result.Number) string {
-	if v.IsNever() {
-		return languageOf(lang).say("never")
-	}
-	return valueText(metric, v)
-}
 
 // valueText prints a metric in its unit.
 func valueText(metric string, v result.Number) string {

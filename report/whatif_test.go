@@ -4,37 +4,17 @@ import (
 	"bytes"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/result"
 )
 
-// What one message went through, and what one setting changes, as printed on 80 and on 120 columns.
-func TestBiographyAndWhatIfGolden(t *testing.T) {
+// What one message went through, as printed on 80 and on 120 columns.
+func TestBiographyGolden(t *testing.T) {
 	life := &result.Biography{Schema: result.BiographySchema, Scenario: "primary-crash", System: "kafka-acks1", Seed: 42, Message: "p0-20418",
 		Told: "acked", Stored: "nowhere", Received: "never", Cause: "unreplicated-tail", Class: result.Allowed, By: "acks=1",
 		Why: "The answer does not wait for followers, which fetch later; a new leader without the tail makes the old one cut it.", Copies: copies(), Steps: story(), TraceHash: "h1"}
-	change := func(metric string, before, after result.Number, better int) result.Change {
-		return result.Change{Metric: metric, Before: before, After: after, Better: better}
-	}
-	event := func(at result.Number, host, kind, text string) *result.Event {
-		return &result.Event{T: at, Host: host, Kind: kind, Text: text}
-	}
-	changes := []result.Change{
-		change("acked", result.Int(29500), result.Int(29800), 1), change("lost", 0, result.Int(3), -1), change("lost.unreplicated-tail", 0, result.Int(3), -1),
-		change("write_outage", ms(16_060), ms(16_027), -1), change("failover", result.Never, ms(6500), -1), change("write_served", result.Int(73), result.Int(90), 1),
-		change("p50", ms(4), ms(1), -1), change("p99", ms(15_500), ms(15_499), -1), change("network_bytes", result.Int(142_736_825), result.Int(97_500_643), -1), change("busy_cpu", result.Int(4), result.Int(5), 0),
-	}
-	what := &result.WhatIf{Schema: result.WhatIfSchema, Version: "0.0.1", Scenario: "primary-crash", Change: []string{"kafka.producer.acks=1"}, Pairs: []result.WhatIfPair{
-		{System: "kafka", Seed: 42, Before: result.Pass, After: result.Fail, Changes: changes,
-			DowntimeBefore: result.Downtime{Writes: ms(16_060), Reads: ms(16_500)}, DowntimeAfter: result.Downtime{Writes: ms(16_027), Reads: ms(6500)},
-			FirstEvent: &result.Parting{Before: event(ms(27_754), "broker-1", "session-expired", "session 0x28"), After: event(ms(17_754), "broker-1", "session-expired", "session 0x28")}},
-		{System: "kafka", Seed: 43, Before: result.Pass, After: result.Pass, Changes: []result.Change{},
-			FirstEvent: &result.Parting{After: event(ms(27_770), "broker-2", "hw-stalled", "t0-0: ISR 2,3 is smaller than min.insync.replicas")}},
-		{System: "kafka", Seed: 44, Before: result.Pass, After: result.Pass, Changes: []result.Change{},
-			FirstEvent: &result.Parting{Before: event(ms(6), "producer-0", "acked", "p0-0"), After: event(ms(9), "producer-0", "rejected", "p0-0")}},
-		{System: "kafka", Seed: 45, Before: result.Pass, After: result.Pass, Changes: []result.Change{}},
-	}}
 	for _, o := range []struct {
 		name string
 		Options
@@ -42,8 +22,43 @@ func TestBiographyAndWhatIfGolden(t *testing.T) {
 		var b bytes.Buffer
 		require.NoError(t, WriteBiography(&b, life, "table", o.Options))
 		golden(t, "biography-"+o.name+".txt", b.Bytes())
-		b.Reset()
-		require.NoError(t, WriteWhatIf(&b, what, "table", o.Options))
-		golden(t, "whatif-"+o.name+".txt", b.Bytes())
+	}
+}
+
+// seedsWith returns a file in which each seed has one of some values, as its loss and as its write downtime in seconds.
+func seedsWith(values []int64, isOpen bool) *result.File {
+	f := new(result.File)
+	for i, n := range values {
+		r := &result.Result{
+			Scenario: "s", System: "kafka", Seed: uint64(i + 1), Verdict: result.Pass, Ledger: &result.Ledger{},
+			Metrics:   result.Metrics{"lost": result.Int(n), "writes_stopped": result.Int(n), "writes_resumed": result.Int(1)},
+			Harms:     []result.Harm{{Kind: result.HarmLost, Count: n}},
+			Incidents: []result.Incident{{Side: result.WriteSide, Kind: result.Down, To: result.Int(n), Open: isOpen}},
+		}
+		f.Results = append(f.Results, r)
+	}
+	return f
+}
+
+func TestWhatIfJudgesOnlyBeyondTheRange(t *testing.T) {
+	for _, c := range []struct {
+		name           string
+		before, after  []int64
+		isOpen         bool // the downtime after the change has not ended
+		lost, downtime string
+	}{
+		{"equal", []int64{0, 0}, []int64{0, 0}, false, "0 +0", "0 s"},
+		{"overlapping", []int64{7, 9}, []int64{5, 8}, false, "7–9 +5–8", "8.0 s"},
+		{"lower", []int64{7, 9}, []int64{3, 4}, false, "7–9 +3–4 +better", "4.0 s +better"},
+		{"on some seeds", []int64{0, 0}, []int64{0, 3}, false, "0 +0–3 +worse", "3.0 s +worse"},
+		{"hardly lower", []int64{90, 91}, []int64{88, 89}, false, "90–91 +88–89", "89 s"},
+		{"one seed", []int64{9}, []int64{3}, false, "9 +3", "3.0 s"},
+		{"not recovered", []int64{7, 9}, []int64{3, 4}, true, "7–9 +3–4 +better", `4.0\+ s`},
+	} {
+		var b bytes.Buffer
+		f := &result.WhatIf{Scenario: "s", Before: seedsWith(c.before, false), After: seedsWith(c.after, c.isOpen)}
+		require.NoError(t, WriteWhatIf(&b, f, "table", Options{}))
+		assert.Regexp(t, `(?m)^  lost +`+c.lost+`$`, b.String(), c.name)
+		assert.Regexp(t, `(?m)^  write downtime .* \S*`+c.downtime+`$`, b.String(), c.name)
 	}
 }

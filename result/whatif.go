@@ -5,11 +5,16 @@ const WhatIfSchema = "mqsim.whatif/v1"
 
 // WhatIf is what a change of settings changes, run by run with equal seeds.
 type WhatIf struct {
-	Schema   string       `json:"schema"`
-	Version  string       `json:"version"`
-	Scenario string       `json:"scenario"`
-	Change   []string     `json:"change"` // as typed
-	Pairs    []WhatIfPair `json:"pairs"`
+	Schema   string   `json:"schema"`
+	Version  string   `json:"version"`
+	Scenario string   `json:"scenario"`
+	Change   []string `json:"change"` // as typed
+	// Verdict is that of the changed scenario on all its systems and seeds. It is also Invalid if a run without the change is.
+	Verdict Verdict      `json:"verdict,omitempty"`
+	Pairs   []WhatIfPair `json:"pairs"`
+	// Before has the runs of the systems that the change concerns, and After those of all systems.
+	Before *File `json:"-"`
+	After  *File `json:"-"`
 }
 
 // WhatIfPair is one system with one seed, before and after the change.
@@ -20,7 +25,7 @@ type WhatIfPair struct {
 	After    Verdict           `json:"after"`
 	Failed   []Expectation     `json:"failed,omitempty"`   // what the scenario expects and the change broke
 	Settings map[string]string `json:"settings,omitempty"` // that differ, with their new values
-	// FirstEvent is where the runs part; absent if every event is equal.
+	// FirstEvent is where the runs part; absent if every event is equal. Only the first pair of a system has it.
 	FirstEvent *Parting `json:"first_event,omitempty"`
 	Changes    []Change `json:"changes"`
 	// DowntimeBefore and DowntimeAfter are the total downtime, or the partial downtime where that is longer.

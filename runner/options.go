@@ -76,6 +76,7 @@ type Options struct {
 	Meter *Meter
 
 	unexplained bool // see manner
+	verdictOnly bool // see Judge
 }
 
 // Runs is how many runs the options ask for.

@@ -50,10 +50,23 @@ func Repeat(ctx context.Context, opt Options, first *result.Result) (*result.Res
 	return &r, nil
 }
 
+// Judge returns the figures and the verdicts that Run has for the same scenarios, systems and seeds. It saves the reruns that find
+// causes and fixes, and writes no files.
+func Judge(ctx context.Context, opt Options) (*result.File, error) {
+	f, err := Run(ctx, Options{
+		Scenarios: opt.Scenarios, Systems: opt.Systems, Seeds: opt.Seeds, OtherSeeds: opt.OtherSeeds, Set: opt.Set,
+		Jobs: opt.Jobs, Check: opt.Check, Meter: opt.Meter, Plain: true, verdictOnly: true,
+	})
+	if err := cmp.Or(err, ctx.Err()); err != nil {
+		return nil, err
+	}
+	return f, nil
+}
+
 // spread gives each valid result of the pool its Spread. After an interruption none has one.
 func (p *pool) spread(ctx context.Context) error {
 	err := p.repeat(ctx)
-	if err == nil {
+	if err == nil && !p.opt.verdictOnly {
 		err = p.explainOthers(ctx)
 	}
 	if err != nil || ctx.Err() != nil {

@@ -2,7 +2,6 @@ package runner
 
 import (
 	"context"
-	"errors"
 	"maps"
 	"slices"
 
@@ -15,109 +14,120 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
-// WhatIf runs the same systems with the same seeds in two configurations, before and after a change, and
-// compares each pair: the first event at which they part, and the metrics that differ.
+// WhatIf judges a changed scenario as Run does, and runs the original on the same seeds. Options.Set lacks the change.
 func WhatIf(ctx context.Context, before, after *scenarios.Scenario, opt Options, change []string) (*result.WhatIf, error) {
-	out := &result.WhatIf{Schema: result.WhatIfSchema, Version: result.Version, Scenario: before.Name, Change: credential.RedactArguments(change),
-		Pairs: []result.WhatIfPair{}}
-	seeds := opt.Seeds
-	if len(seeds) == 0 {
-		seeds = []uint64{before.Seed}
+	changed := listChanged(before, after, opt.Systems)
+	if len(changed) == 0 {
+		return nil, &InputError{i18n.Errorf("the change has no effect: the selected systems already have these settings, or the change applies to another system")}
 	}
-	type comparison struct {
-		before, after job
-		task          *task
+
+	opt.Scenarios, opt.Set = []*scenarios.Scenario{after}, slices.Concat(opt.Set, change)
+	runs, err := Judge(ctx, opt)
+	if err != nil {
+		return nil, err
 	}
-	var list []comparison
-	opt.Meter.stage()
-	for _, sys := range before.Systems {
-		if len(opt.Systems) > 0 && !slices.Contains(opt.Systems, sys.Name) {
-			continue
-		}
-		changed := after.System(sys.Name)
-		if changed == nil || after.Digest(sys.Name) == before.Digest(sys.Name) {
-			continue // the case no longer applies to this system, or the change does not concern it
-		}
-		first, second := EstimateOf(before, sys), EstimateOf(after, changed)
-		both := Estimate{Time: first.Time + second.Time, isBound: first.isBound || second.isBound}
-		for _, seed := range seeds {
-			a, b := job{before, sys, seed, nil}, job{after, changed, seed, nil}
-			list = append(list, comparison{a, b, opt.Meter.plan(both, 2)})
-		}
+
+	out := &result.WhatIf{
+		Schema: result.WhatIfSchema, Version: result.Version, Scenario: before.Name, Change: credential.RedactArguments(change),
+		Verdict: runs.Worst(), Pairs: []result.WhatIfPair{}, Before: new(result.File), After: runs,
 	}
-	for _, c := range list {
-		if err := ctx.Err(); err != nil {
-			return nil, err
-		}
-		c.task.begin()
-		pair, err := compareRuns(manner{stop: stopOf(ctx), task: c.task}, c.before, c.after)
-		c.task.end()
-		if errors.Is(err, errStopped) {
-			return nil, ctx.Err()
-		}
+	for _, name := range changed {
+		is := slices.DeleteFunc(slices.Clone(runs.Results), func(r *result.Result) bool { return r.System != name })
+		opt.Scenarios, opt.Systems, opt.OtherSeeds = []*scenarios.Scenario{before}, []string{name}, len(is[0].OtherRuns())
+		was, err := Judge(ctx, opt)
 		if err != nil {
 			return nil, err
 		}
-		out.Pairs = append(out.Pairs, *pair)
+
+		out.Before.Results = append(out.Before.Results, was.Results...)
+		for i := range is {
+			out.Pairs = append(out.Pairs, pairSeeds(was.Results[i], is[i])...)
+		}
 	}
-	if len(out.Pairs) == 0 {
-		return nil, &InputError{i18n.Errorf("the change has no effect: the selected systems already have these settings, or the change applies to another system")}
+	if out.Before.Worst() == result.Invalid {
+		out.Verdict = result.Invalid
 	}
 	return out, nil
 }
 
-func compareRuns(how manner, a, b job) (*result.WhatIfPair, error) {
-	x, err := executeAs(how, a.sc, a.sys, a.seed, "", nil)
-	if err != nil {
-		return nil, err
-	}
-	defer x.release()
-	if x.stopped() {
-		return nil, errStopped
-	}
-	first, err := x.judge()
-	if err != nil {
-		return nil, err
-	}
-	y, err := executeAs(how, b.sc, b.sys, b.seed, "", nil)
-	if err != nil {
-		return nil, err
-	}
-	defer y.release()
-	if y.stopped() {
-		return nil, errStopped
-	}
-	second, err := y.judge()
-	if err != nil {
-		return nil, err
-	}
-	check([]job{a}, []*judged{first})
-	check([]job{b}, []*judged{second})
-	pair := &result.WhatIfPair{System: a.sys.Name, Seed: a.seed, Before: first.res.Verdict, After: second.res.Verdict, Changes: []result.Change{}}
-	for key, value := range second.res.Config.Set { //mqsim:unordered put into a map
-		if first.res.Config.Set[key] != value {
-			if pair.Settings == nil {
-				pair.Settings = map[string]string{}
-			}
-			pair.Settings[key] = value
+// listChanged names those of the selected systems that differ between two scenarios. A case may no longer apply to a changed system.
+func listChanged(before, after *scenarios.Scenario, selected []string) (names []string) {
+	for _, name := range before.Names() {
+		isSelected := len(selected) == 0 || slices.Contains(selected, name)
+		if isSelected && after.System(name) != nil && after.Digest(name) != before.Digest(name) {
+			names = append(names, name)
 		}
 	}
-	for i, e := range second.res.Expectations {
-		if !e.Pass && (i >= len(first.res.Expectations) || first.res.Expectations[i].Pass) {
+	return names
+}
+
+// pairSeeds compares two results, and those of their other seeds that are valid on both sides.
+func pairSeeds(before, after *result.Result) (pairs []result.WhatIfPair) {
+	changed := after.WithOtherSeeds()
+	for _, was := range before.WithOtherSeeds() {
+		if i := slices.IndexFunc(changed, func(r *result.Result) bool { return r.Seed == was.Seed }); i >= 0 {
+			pairs = append(pairs, compareRuns(was, changed[i]))
+		}
+	}
+	return pairs
+}
+
+func compareRuns(before, after *result.Result) result.WhatIfPair {
+	pair := result.WhatIfPair{
+		System: before.System, Seed: before.Seed, Before: before.Verdict, After: after.Verdict, Changes: []result.Change{},
+		DowntimeBefore: impact.MeasureSides(before), DowntimeAfter: impact.MeasureSides(after), Settings: maps.Clone(after.Config.Set),
+	}
+	maps.DeleteFunc(pair.Settings, func(key, value string) bool { return before.Config.Set[key] == value })
+
+	for _, e := range after.Expectations {
+		failedBefore := slices.ContainsFunc(before.Expectations, func(was result.Expectation) bool { return was.IsSame(e) && !was.Pass })
+		if !e.Pass && !failedBefore {
 			pair.Failed = append(pair.Failed, e)
 		}
 	}
-	pair.FirstEvent = parting(x, y)
-	pair.DowntimeBefore, pair.DowntimeAfter = impact.MeasureSides(first.res), impact.MeasureSides(second.res)
-	names := maps.Clone(first.res.Metrics)
-	maps.Copy(names, second.res.Metrics) // a cause of losses may appear on one side only: there it is 0
+
+	names := result.Metrics{}
+	maps.Copy(names, before.Metrics)
+	maps.Copy(names, after.Metrics) // a cause of losses may appear on one side only: there it is 0
 	for _, name := range names.Names() {
-		if was, is := first.res.Metrics[name], second.res.Metrics[name]; was != is {
+		if was, is := before.Metrics[name], after.Metrics[name]; was != is {
 			m, _ := result.LookupMetric(name)
 			pair.Changes = append(pair.Changes, result.Change{Metric: name, Before: was, After: is, Better: m.Better})
 		}
 	}
-	return pair, nil
+	return pair
+}
+
+// FindPartings gives the first pair of each system the event at which its runs part. That takes both runs again, in memory at once.
+func FindPartings(ctx context.Context, f *result.WhatIf, before, after *scenarios.Scenario) (err error) {
+	for i := range f.Pairs {
+		pair := &f.Pairs[i]
+		if i > 0 && pair.System == f.Pairs[i-1].System {
+			continue
+		}
+
+		pair.FirstEvent, err = findParting(ctx, pair, before, after)
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func findParting(ctx context.Context, pair *result.WhatIfPair, before, after *scenarios.Scenario) (*result.Parting, error) {
+	var runs [2]*execution
+	for i, sc := range []*scenarios.Scenario{before, after} {
+		x, err := executeAs(manner{stop: stopOf(ctx), plain: true}, sc, sc.System(pair.System), pair.Seed, "", nil)
+		if err != nil {
+			return nil, err
+		}
+		defer x.release()
+		if x.stopped() {
+			return nil, ctx.Err()
+		}
+		runs[i] = x
+	}
+	return parting(runs[0], runs[1]), nil
 }
 
 // parting is the first event after t = 0 that happens in only one of two runs, or at another moment. Where

@@ -36,3 +36,11 @@ func (s *Scenario) RequireFaults() {
 		sys.LacksFault = declared > 0 && applied == 0 && !slices.Contains(s.withoutFaults, sys.Name)
 	}
 }
+
+// JudgeStrictly lets no scenario pass because its file lacks checks, or because its faults miss a system.
+func JudgeStrictly(list ...*Scenario) {
+	for _, s := range list {
+		s.ImplyChecks()
+		s.RequireFaults()
+	}
+}

@@ -5,6 +5,7 @@ import (
 	"os"
 	"path"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -167,7 +168,7 @@ func TestShownCommandsRun(t *testing.T) {
 		var out, problems strings.Builder
 		code := run(fewSeeds{}, args[1:], streams{out: &out, err: &problems, env: func(string) string { return "" }})
 		want := codeOK
-		if args[1] == "audit" { // the example has a finding
+		if args[1] == "audit" || slices.Contains(args, "--what-if") { // the example has a finding, or fails an expectation
 			want = codeFail
 		}
 		require.Equal(t, want, code, "%s\n%s", command, problems.String())

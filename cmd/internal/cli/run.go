@@ -73,7 +73,7 @@ func (a *app) runCommand() *cobra.Command {
 	fs.StringVarP(&o.pattern, "match", "k", "", a.say("only scenarios whose name contains `PATTERN` (or matches it, with * or ?)"))
 	fs.StringSliceVar(&o.systems, "systems", nil, a.say("run only the systems `A,B`"))
 	fs.StringArrayVar(&o.sets, "set", nil, a.say(scenarioSetHelp))
-	fs.StringArrayVar(&o.whatIf, "what-if", nil, a.say("run twice, without and with `PATH=VALUE`, and show what the change does (repeatable)"))
+	fs.StringArrayVar(&o.whatIf, "what-if", nil, a.say("run the same seeds without and with `PATH=VALUE`, and show what the change does (repeatable)"))
 	fs.StringArrayVar(&o.vary, "vary", nil, a.say("run once for each value of `PATH=A,B,C`, with a row for each and curves in HTML"))
 	fs.IntVarP(&o.jobs, "jobs", "j", 0, a.say("execute `N` runs in parallel (0: one per core), as far as they fit into memory"))
 	fs.StringVar(&o.dataDir, "data-dir", "", a.say("keep the simulated disks as files in `DIR`, which must be empty or made by mqsim"))
@@ -92,7 +92,6 @@ func (a *app) runCommand() *cobra.Command {
 	must(c, "vary", a.setFlag)
 	c.MarkFlagsMutuallyExclusive("seed", "seeds")
 	c.MarkFlagsMutuallyExclusive("other-seeds", "seeds")
-	c.MarkFlagsMutuallyExclusive("other-seeds", "what-if")
 	for _, other := range []string{"what-if", "data-dir", "trace", "history", "picture"} {
 		c.MarkFlagsMutuallyExclusive("vary", other)
 	}
@@ -131,12 +130,12 @@ func (a *app) run(c *cobra.Command, args []string, o *runOptions) error {
 	if err := a.applyVariation(c, o, &opt); err != nil {
 		return err
 	}
-	judgeStrictly(opt.Scenarios)
-	if len(o.whatIf) > 0 {
-		return a.whatIf(c, args, o, opt, chosen, to.reports)
-	}
+	scenarios.JudgeStrictly(opt.Scenarios...)
 	if opt.OtherSeeds, err = o.furtherSeeds(c, &opt, to.reports); err != nil {
 		return err
+	}
+	if len(o.whatIf) > 0 {
+		return a.whatIf(c, args, o, opt, chosen, to.reports)
 	}
 	a.orderly.Store(true)
 	if o.dataDir != "" {
@@ -174,14 +173,6 @@ func (a *app) run(c *cobra.Command, args []string, o *runOptions) error {
 	}
 	a.annotate(f)
 	return exit.ForResults(f)
-}
-
-// judgeStrictly lets no scenario pass because its file lacks checks, or because its faults miss a system.
-func judgeStrictly(list []*scenarios.Scenario) {
-	for _, s := range list {
-		s.ImplyChecks()
-		s.RequireFaults()
-	}
 }
 
 // execute runs the scenarios and shows their progress. If the only printed report is that of one scenario on a terminal,

@@ -20,6 +20,7 @@ import (
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
+	"github.com/mqsim/mqsim/scenarios"
 	"github.com/mqsim/mqsim/scenarios/random"
 )
 
@@ -151,7 +152,7 @@ func (a *app) sweepSource(args []string, o *sweepOptions) (src sweep.Source, err
 	if err != nil {
 		return src, err
 	}
-	judgeStrictly(chosen)
+	scenarios.JudgeStrictly(chosen...)
 	atOnce := o.seeds.seeds[:min(len(o.seeds.seeds), max(o.jobs, runtime.GOMAXPROCS(0)))] // further seeds add nothing to the peak
 	sample := runner.Options{Scenarios: chosen, Systems: o.systems, Seeds: atOnce, Check: o.check > 0}
 	a.warnOfMemory(sample.Estimates(), &o.runOptions)

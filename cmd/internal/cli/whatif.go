@@ -8,7 +8,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/mqsim/mqsim/cmd/internal/exit"
-	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
@@ -23,10 +22,11 @@ func (a *app) whatIf(c *cobra.Command, args []string, o *runOptions, opt runner.
 	if err != nil {
 		return err
 	}
-	judgeStrictly(after)
-	pairs := runner.Options{Scenarios: slices.Concat(before, after), Systems: opt.Systems, Check: true} // two runs are in memory at once
-	a.warnOfMemory(pairs.Estimates(), &runOptions{quiet: o.quiet, jobs: 1})
-	found, err := a.compareChanged(c.Context(), before, after, opt, o)
+	scenarios.JudgeStrictly(after...)
+	showsPartings := o.verbose || !allIn(to, "table") // their two runs are in memory at once
+	both := runner.Options{Scenarios: slices.Concat(before, after), Systems: opt.Systems, Check: showsPartings}
+	a.warnOfMemory(both.Estimates(), o)
+	found, err := a.compareChanged(c.Context(), before, after, opt, o, showsPartings)
 	if err != nil {
 		return err
 	}
@@ -47,29 +47,27 @@ func (a *app) whatIf(c *cobra.Command, args []string, o *runOptions, opt runner.
 	return whatIfOutcome(found)
 }
 
-// whatIfOutcome judges by what has changed. A fix makes the expectation of a loss fail, and that is no problem.
-func whatIfOutcome(found []*result.WhatIf) (failure error) {
-	addsProblem := func(c result.Change) bool { return c.Metric == impact.Metric && c.After > c.Before }
+// whatIfOutcome is that of run with --set in place of --what-if.
+func whatIfOutcome(found []*result.WhatIf) error {
+	worst := result.Pass
 	for _, f := range found {
-		for _, pair := range f.Pairs {
-			if pair.Before.Worse(pair.After) == result.Invalid {
-				return &exit.Error{Code: exit.Invalid}
-			}
-			if pair.After == result.Fail && slices.ContainsFunc(pair.Changes, addsProblem) {
-				failure = exit.Errorf(exit.Fail, "the change brings a problem, and the scenario does not expect it")
-			}
-		}
+		worst = worst.Worse(f.Verdict)
 	}
-	return failure
+	return exit.ForVerdict(worst)
 }
 
-func (a *app) compareChanged(ctx context.Context, before, after []*scenarios.Scenario, opt runner.Options, o *runOptions) (found []*result.WhatIf, err error) {
+func (a *app) compareChanged(
+	ctx context.Context, before, after []*scenarios.Scenario, opt runner.Options, o *runOptions, showsPartings bool,
+) (found []*result.WhatIf, err error) {
 	p := a.startProgress(o.quiet)
 	defer p.end()
 	opt.Meter = &p.meter
 	for i := range before {
 		p.update(i, len(before), before[i].Name)
 		f, err := runner.WhatIf(ctx, before[i], after[i], opt, o.whatIf)
+		if err == nil && showsPartings {
+			err = runner.FindPartings(ctx, f, before[i], after[i])
+		}
 		if err != nil {
 			return nil, err
 		}

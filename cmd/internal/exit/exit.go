@@ -63,14 +63,19 @@ func Code(err error) int {
 
 // ForResults returns the Error that the verdicts of a file ask for, or nil.
 func ForResults(f *result.File) error {
-	switch f.Worst() {
+	if len(f.Results) == 0 {
+		return Errorf(Nothing, "nothing was selected")
+	}
+	return ForVerdict(f.Worst())
+}
+
+// ForVerdict returns the Error that a verdict asks for, or nil.
+func ForVerdict(v result.Verdict) error {
+	switch v {
 	case result.Invalid:
 		return &Error{Code: Invalid}
 	case result.Fail:
 		return &Error{Code: Fail}
-	}
-	if len(f.Results) == 0 {
-		return Errorf(Nothing, "nothing was selected")
 	}
 	return nil
 }

@@ -1,0 +1,38 @@
+package cli
+
+import (
+	"regexp"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"github.com/mqsim/mqsim/internal/testutil/testflag"
+)
+
+// With acks=1, a message is lost only if the kill falls between its acknowledgement and its replication.
+const killedLeader = `name: whatif
+duration: 30s
+workload: {producerRate: 200}
+network: {latency: 5ms}
+systems:
+  kafka: {version: "4.4", brokers: 3, topic: {replication.factor: 3}, producer: {acks: all}}
+faults:
+  - {at: 5s..10s, duration: 15s, action: kill, selector: primary}
+expect:
+  all: [problems == 0]
+`
+
+func TestWhatIfHasTheVerdictOfRun(t *testing.T) {
+	testflag.Long(t)
+	t.Chdir(t.TempDir())
+	files{"s.yaml": killedLeader}.Write(t, ".")
+
+	out := requireExit(t, codeFail, "run s.yaml -q --what-if kafka.producer.acks=1")
+	assert.Regexp(t, `ranges over 10 seeds\s+before +after\s+lost +0 +0.\d+ +worse`, out)
+	assert.NotRegexp(t, `downtime[^a-z]*(better|worse)`, out, "the session timeout decides it")
+
+	failure := regexp.MustCompile(`fails with \d of 10 seeds`).FindString(out)
+	require.NotEmpty(t, failure)
+	assert.Contains(t, requireExit(t, codeFail, "run s.yaml -q --set kafka.producer.acks=1"), failure)
+}
