@@ -10,6 +10,7 @@ import {isMatrixCell} from './comparison.js';
 import {labelOf, lessonAddress} from './lesson.js';
 import {differences} from './difference.js';
 import {attachSeeds} from './seeds.js';
+import {noteSource, isOutdated} from './source.js';
 import {opening, arrange, changes, measure} from './view.js';
 import {smallClusterOf} from './free-clusters.js';
 import {openFree, leaveFree} from './free.js';
@@ -46,8 +47,10 @@ export async function showRun(request, signal, {keep = false, why = '', go = fal
       page.notes = why ? [why] : [];
     }
     page.answer = answer;
-    page.advice = page.seeds = null;
+    page.advice = page.seeds = page.verdict = null;
     page.asked = request;
+    page.refusal = [];
+    noteSource(request, scenario);
     const variantOf = system => scenario.systems.find(s => s.name === system)?.variant;
     page.runs = answer.results.results.filter(r => r.picture).map(r => new Run(r, false, labelOf(r.system), variantOf(r.system)));
     attachSeeds(answer.seeds);
@@ -74,7 +77,7 @@ export async function showRun(request, signal, {keep = false, why = '', go = fal
     signal.throwIfAborted();
     page.slow = performance.now() - began > 900;
     if (works(answer)) return await show(answer);
-    refuse(answer);
+    refuse(request, answer);
   } catch (e) {
     if (!signal.aborted) dropStep();
     throw e;
@@ -99,13 +102,33 @@ function works(answer) {
   return !!answer?.results?.results.some(r => r.picture);
 }
 
-// refuse says what was wrong with a request. Its text is not on the screen, so positions would not help.
-function refuse(answer) {
-  page.notes = (answer?.problems ?? []).slice(0, 3).map(p => local(p.text));
-  const invalid = answer?.results?.results.find(r => r.invalid); // a cluster that never became ready has no picture
-  if (invalid) page.notes = [local({en: invalid.invalid[0], zh: invalid.invalid_zh?.[0]})];
-  if (!page.notes.length) page.notes = [say('The engine rejected this request.')];
-  if (document.body.matches('.at-home, .at-free')) throw new Refusal(page.notes[0]);
+/**
+ * Words what was wrong with a request. Its text is not on the screen, so positions would not help.
+ * @param {any} answer
+ * @returns {string[]}
+ */
+function wordRefusal(answer) {
+  const invalid = answer?.results?.results.find((/** @type {any} */ r) => r.invalid); // a cluster that never became ready has no picture
+  if (invalid) return [local({en: invalid.invalid[0], zh: invalid.invalid_zh?.[0]})];
+  const problems = (answer?.problems ?? []).slice(0, 3).map((/** @type {any} */ p) => local(p.text));
+  return problems.length ? problems : [say('The engine rejected this request.')];
+}
+
+/**
+ * @param {any} request
+ * @param {any} answer
+ */
+function refuse(request, answer) {
+  const reasons = wordRefusal(answer);
+  const source = scenarioOf(request);
+  if (document.body.matches('.at-home, .at-free')) {
+    if (source.file) page.awaited = {request, source};
+    throw new Refusal(source.file ? say('%s: %s', source.file, reasons[0]) : reasons[0]);
+  }
+
+  const isOfFile = isOutdated() && source.file === page.source.file;
+  page.notes = isOfFile ? [] : reasons;
+  if (isOfFile) page.refusal = reasons;
   tell('');
 }
 

@@ -1,9 +1,10 @@
 // editing.js: changes that are typed: a setting, the YAML, or a file of the user in their own editor.
 import {say} from './words.js';
 import {page, theDialog, tell} from './page.js';
-import {scenarioNow, systemsFor, systemsOf, carryOver} from './clusters.js';
+import {systemsFor, systemsOf, carryOver} from './clusters.js';
 import {load, showAgain} from './router.js';
 import {showRun, completePreview} from './asking.js';
+import {findPresent} from './source.js';
 import {changes, measure} from './view.js';
 
 /** @import {Problem} from './panels.js' */
@@ -66,25 +67,32 @@ async function refreshFiles() {
   const catalogue = await page.engine.catalogue();
   if (isOccupied()) return;
 
-  const before = scenarioNow();
+  const before = findPresent(page.source);
   page.catalogue = catalogue;
-  if (document.body.matches('.at-home, .at-free')) {
-    if (page.section === '#scenarios') await showAgain();
-    return;
-  }
+  if (document.body.matches('.at-home, .at-free')) return refreshLists();
 
-  const ofFile = catalogue.scenarios.filter((/** @type {any} */ s) => s.file && s.file === before.file);
-  const after = ofFile.find((/** @type {any} */ s) => s.name === before.name) ?? ofFile[0]; // the case may be gone
+  const after = findPresent(page.source);
   if (!after || after.revision === before.revision) return;
-  if (after.problem) {
-    changes();
-    measure();
-    return;
-  }
+  Object.assign(page, {notes: [], refusal: []});
+  changes(); // the run is outdated from now on, whether or not another follows
+  measure();
+  if (after.problem) return;
 
-  const systems = carryOver(after.systems, before.systems);
+  const systems = carryOver(after.systems, page.source.systems);
   const edits = page.asked.edits.filter((/** @type {any} */ e) => !e.system || after.systems.some((/** @type {any} */ s) => s.name === e.system));
-  await load(signal => showRewritten({...page.asked, scenario: after.name, systems, edits}, after.file, signal));
+  const request = page.asked.yaml ? {v: 1, edits: []} : {...page.asked, edits};
+  await load(signal => showRewritten({...request, scenario: after.name, systems}, after.file, signal));
+}
+
+/** Opens the file that could not be opened if it has changed, or else renews the list of scenarios. */
+async function refreshLists() {
+  const {request, source} = page.awaited ?? {};
+  const after = findPresent(source);
+  if (!after) {
+    if (page.section === '#scenarios') await showAgain();
+  } else if (after.revision !== source.revision) {
+    await load(signal => showRewritten({...request, scenario: after.name}, after.file, signal));
+  }
 }
 
 /**

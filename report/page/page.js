@@ -32,6 +32,11 @@ export const page = {
   advising: null, // aborts the search for it
   seeds: null, // settles when the runs have the findings of other seeds
   seeding: null, // aborts their runs
+  verdict: null, // the engine's answer on all clusters and seeds of a user's scenario
+  judging: null, // aborts the wait for it
+  source: null, // the catalogue's entry of the user's file, as it was when the run was shown
+  refusal: [], // why the present version of that file cannot run
+  awaited: null, // {request, source}, of a file that could not be opened, until it is saved again or the user goes elsewhere
   section: '', // the fragment of the navigation bar's entry to which the present page belongs
   focus: '', // the cluster that a narrow screen shows
   said: '',

@@ -12,6 +12,7 @@ import {drawFailure} from './failure.js';
 import {menu} from './menu.js';
 import {stop} from './clock.js';
 import {showRun} from './asking.js';
+import {askForVerdict} from './expectations.js';
 import {showHome} from './home.js';
 import {lessonRequest} from './lesson.js';
 import {PRACTICE, showPractice} from './practice.js';
@@ -101,7 +102,8 @@ export function arrive(path) {
  * @param {{waiting?: string, destination?: Destination}} [options] waiting: what the page says if it takes long
  */
 export async function load(work, options = {}) {
-  for (const earlier of [page.busy, page.advising, page.seeding]) earlier?.abort();
+  for (const earlier of [page.busy, page.advising, page.seeding, page.judging]) earlier?.abort();
+  page.awaited = null;
   const {signal} = (page.busy = new AbortController());
   router.destination = options.destination;
   clearTimeout(router.timer);
@@ -114,11 +116,12 @@ export async function load(work, options = {}) {
     const refused = e instanceof Refusal;
     tell(refused ? say(e.message) : '');
     if (!refused) $('failure').replaceChildren(drawFailure(e, () => load(work, options)));
-    else if (!router.shown && page.catalogue) showHome('course', {}); // there is nothing to stay on
+    else if (!router.shown && page.catalogue) showHome(page.awaited ? 'scenarios' : 'course', {}); // there is nothing to stay on
   } finally {
     if (!signal.aborted) {
       clearTimeout(router.timer);
       page.busy = null;
+      askForVerdict();
     }
   }
 }

@@ -11,6 +11,7 @@ import {editWords} from './deeds.js';
 import {lessonNow, lessonTitle, lessonBeats, lessonSummary, lessonWays, decidingFigure} from './lesson.js';
 import {showExhibit} from './exhibits.js';
 import {drawExpectations} from './expectations.js';
+import {drawSource} from './source.js';
 import {endingButtons} from './ending.js';
 import {seedNotes, showBlocks} from './seeds.js';
 import {markStudied} from './progress.js';
@@ -120,14 +121,9 @@ function made() {
   });
 }
 
-/** Returns what a reader must know about the run that is shown: that it is a preview, or that its file has become invalid. */
+/** Returns what a reader must know about the run that is shown: that it is a preview, or not that of the user's file. */
 function drawWarnings() {
-  const {problem} = scenarioNow();
-  const warnings = [];
-  if (problem) {
-    const lines = [...local(problem).split('\n').slice(0, 3), say('This is the run of its last valid version.')];
-    warnings.push(make('span', {id: 'file-problem', className: 'failure', role: 'alert', textContent: lines.join('\n')}));
-  }
+  const warnings = drawSource();
   if (page.answer?.preview) warnings.push(make('span', {id: 'preview', textContent: say('Preview at reduced load: its figures are not those of the full run.')}));
   return warnings;
 }

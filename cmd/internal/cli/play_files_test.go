@@ -4,10 +4,12 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/chromedp/chromedp"
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/testutil/chromium"
@@ -50,7 +52,7 @@ func TestPlayFollowsTheUsersFiles(t *testing.T) {
 	b := playTab{t, chromium.Start(t, 5*time.Minute)}
 	url, _ := startPlay(t, t.TempDir(), first, second, withCases)
 	b.open(url)
-	require.Equal(t, "Expectations: 1 met.", b.list("#expectations summary"))
+	b.awaitText("#expectations summary", "Expectations: 1 met.")
 
 	// The page follows an edit, also of the name, and shows a cluster that it adds.
 	write("a.yaml", "mine", "renamed", "6s", "5s", "{nodes: 1}", "{nodes: 1}\n  other: {like: rabbitmq}")
@@ -63,7 +65,7 @@ func TestPlayFollowsTheUsersFiles(t *testing.T) {
 	b.click(`#menu [data-action="pause"]`)
 	b.do(`mqsimPlay.idle()`)
 	require.Regexp(t, `(?s)acked == 60.*action: pause`, b.do(`mqsimPlay.yaml()`))
-	require.Equal(t, "Expectations: 0 met, 1 failed.", b.list("#expectations summary"))
+	b.awaitText("#expectations summary", "Expectations: 0 met, 1 failed.")
 
 	// An error has its position in the file, also after a reload.
 	write("a.yaml", "nodes", "nodez")
@@ -92,4 +94,70 @@ func TestPlayFollowsTheUsersFiles(t *testing.T) {
 	require.NoError(t, os.Remove(second))
 	b.awaitText("#file-problem", "cannot read "+second)
 	require.Empty(t, b.do(`mqsimPlay.errors().join()`))
+}
+
+func TestPlayShowsNoEarlierRunAsTheCurrentOne(t *testing.T) {
+	testflag.Long(t)
+	path := filepath.Join(t.TempDir(), "a.yaml")
+	write := func(changes ...string) {
+		require.NoError(t, os.WriteFile(path, []byte(strings.NewReplacer(changes...).Replace(playedFile)), 0o600))
+	}
+	write()
+	b := playTab{t, chromium.Start(t, 5*time.Minute)}
+	url, _ := startPlay(t, t.TempDir(), path)
+	b.open(url)
+
+	// Each of these versions is valid, and cannot be played.
+	const neverReady = `kafka: {version: "4.1", broker: {broker.heartbeat.interval.ms: 900000, broker.session.timeout.ms: 1}}`
+	for _, c := range [][]string{
+		{"INVALID|ready", "rabbitmq: {nodes: 1}", neverReady, "rabbitmq", "kafka"},
+		{"can play at most", "6s", "3h"},
+		{"limits are", "Rate: 10", "Rate: 900000"},
+	} {
+		write()
+		b.awaitText("#expectations.met, #expectations .met", "1 met")
+		write(c[1:]...)
+		b.awaitText("#file-problem.failure", "This is the run of an earlier version of "+path)
+		require.Regexp(t, c[0], b.list("#file-problem"))
+		require.Empty(t, b.list("#expectations"))
+	}
+
+	// After a reload there is no run to keep. The page waits for the repair.
+	require.NoError(t, chromedp.Do(b.ctx, chromedp.Reload()))
+	b.awaitText("#state", path+": rabbitmq would send")
+	write("6s", "5s")
+	b.awaitText("#expectations", "was 50")
+
+	// A text from the dialog is marked, and gives way to the next version of the file.
+	b.click("#yaml")
+	b.do(`(area => { area.value = area.value.replace('5s', '4s'); area.oninput(); })(document.querySelector('#yaml-text'))`)
+	b.click("#run-yaml")
+	b.awaitText("#expectations", "was 40")
+	b.awaitText("#file-problem", "an edited text, and not of "+path)
+	write("6s", "10s")
+	b.awaitText("#expectations", "was 100")
+	require.Empty(t, b.list("#file-problem"))
+	require.Empty(t, b.do(`mqsimPlay.errors().join()`))
+}
+
+func TestPlayHasTheVerdictOfRun(t *testing.T) {
+	testflag.Long(t)
+	t.Chdir(t.TempDir())
+	files{"s.yaml": calmScenario}.Write(t, ".")
+	b := playTab{t, chromium.Start(t, 5*time.Minute)}
+	url, _ := startPlay(t, t.TempDir(), "s.yaml")
+	b.open(url)
+	requireExit(t, codeOK, "run s.yaml -q")
+	b.awaitText("#expectations.met", "No seed has an unexpected problem.")
+
+	// Only mqsim's own check fails, and only on some seeds.
+	files{"s.yaml": strings.NewReplacer("acks: all", "acks: 1", "expect:\n  all: [problems == 0]\n", "").Replace(killedLeader)}.Write(t, ".")
+	failure := regexp.MustCompile(`fails with \d of 10 seeds`).FindString(requireExit(t, codeFail, "run s.yaml -q --advice off --other-seeds 9"))
+	require.NotEmpty(t, failure)
+	b.awaitText("#expectations summary.failed", "0 met, 1 failed")
+	b.awaitText("#expectations li.failed", failure)
+
+	files{"s.yaml": sparedScenario}.Write(t, ".")
+	requireExit(t, codeInvalid, "run s.yaml -q --advice off")
+	b.awaitText("#expectations summary.failed", "INVALID")
 }

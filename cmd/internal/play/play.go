@@ -53,6 +53,8 @@ type Request struct {
 	Advice bool `json:"advice,omitempty"`
 	// Check asks only whether the request can run.
 	Check bool `json:"check,omitempty"`
+	// Judge asks for nothing but the verdict, for which all systems run.
+	Judge bool `json:"judge,omitempty"`
 	// Follow asks for nothing but a sequence of the system Only.
 	Follow *result.Selection `json:"follow,omitempty"`
 }
@@ -92,6 +94,8 @@ type Answer struct {
 	Sizes map[string][]Size `json:"sizes,omitempty"`
 	// Redacted replaces the request in links, if that may hold a credential.
 	Redacted *Request `json:"redacted,omitempty"`
+	// Judgement answers Request.Judge.
+	Judgement *Judgement `json:"judgement,omitempty"`
 	// Sequence answers Request.Follow.
 	Sequence *result.Sequence `json:"sequence,omitempty"`
 }
@@ -154,7 +158,7 @@ func (e *Engine) Play(ctx context.Context, r *Request) (*Answer, error) {
 	a := &Answer{Problems: []Problem{}, Preview: r.Preview}
 	sc, err := e.compose(r, a)
 	if err == nil {
-		err = affordable(sc, r.Systems)
+		err = affordable(sc, r.listRunning())
 	}
 	if err != nil || r.Check {
 		a.Problems = r.listProblems(err)
@@ -165,6 +169,9 @@ func (e *Engine) Play(ctx context.Context, r *Request) (*Answer, error) {
 		lighten(sc)
 	}
 	limit := deadline{ctx, time.Now().Add(maxWait)}
+	if r.Judge {
+		return a, a.judge(limit, sc, r, e.Jobs)
+	}
 	if r.Follow != nil {
 		a.follow(limit, sc, r)
 		return a, ctx.Err()
@@ -201,6 +208,14 @@ func (e *Engine) Play(ctx context.Context, r *Request) (*Answer, error) {
 	}
 	a.Results, err = f.Bytes()
 	return a, err
+}
+
+// listRunning names the systems that a request runs; nil: all.
+func (r *Request) listRunning() []string {
+	if r.Judge {
+		return nil
+	}
+	return r.Systems
 }
 
 // follow adds the sequence that a request asks for, or the reason why there is none.
@@ -282,7 +297,7 @@ func (e *Engine) compose(r *Request, a *Answer) (*scenarios.Scenario, error) {
 		}
 		a.YAML = string(scenarios.WithoutCredentials(text))
 	}
-	return load(s.File, text, r.Systems)
+	return load(s.File, text, r.listRunning())
 }
 
 // redact returns the scenario, the lesson, the systems and the edits of a request without their credentials, or nil if they have none.

@@ -227,7 +227,9 @@ func (b *tab) mistypeYAML() {
 	require.False(t, b.has("#dialog[open]"))
 	require.Equal(t, "rabbitmq slow", b.listClusters())
 	require.Equal(t, "2 of 4 clusters", b.texts("#clusters"))
-	require.Equal(t, "Expectations: 1 met, 1 failed. Only the clusters shown were checked.", b.texts("#expectations summary"))
+	b.await("#expectations summary.failed")
+	require.Contains(t, b.texts("#expectations .met"), "RabbitMQ: lost == 0")
+	require.Contains(t, b.texts("#expectations .failed"), "slow: lost == 0")
 
 	b.useButton("#yaml")
 	b.Do(`(area => { area.value = area.value.replaceAll('slow', 'late'); })(document.querySelector('#yaml-text'))`)

@@ -118,6 +118,9 @@ func (s *Server) run(w http.ResponseWriter, r *http.Request, simulate func(conte
 	if who != "" && request.Follow != nil {
 		who += "/follow"
 	}
+	if who != "" && request.Judge {
+		who += "/judge"
+	}
 	ctx, done := s.instead(r.Context(), who)
 	defer done()
 	select {
