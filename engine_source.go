@@ -78,6 +78,7 @@ import "embed"
 //go:embed models/rabbitmq/stream/*[^t].go
 //go:embed models/rabbitmq/tables/*[^t].go
 //go:embed models/rabbitmq/wire/*[^t].go models/rabbitmq/wire/dist.go models/rabbitmq/wire/raft.go
+//go:embed models/retention/*[^t].go
 //go:embed models/rocketmq/*[^t].go models/rocketmq/audit.go models/rocketmq/dialect.go models/rocketmq/inspect.go models/rocketmq/placement.go models/rocketmq/rules_wait.go models/rocketmq/select.go
 //go:embed models/rocketmq/broker/*[^t].go models/rocketmq/broker/audit.go models/rocketmq/broker/persist.go
 //go:embed models/rocketmq/client/*[^t].go models/rocketmq/client/broadcast.go models/rocketmq/client/commit.go

@@ -49,6 +49,10 @@ func (p *clusterPair) compareThroughput(budget Budget) {
 		p.decline(p.name, NotSimulated, unjudged, i18n.T("mqsim cannot tell all that this hardware does to the rate of a real cluster"))
 	}
 
+	if t.New != nil && !t.New.Shortage.IsZero() {
+		p.reportShortage(keys)
+	}
+
 	// A defect explains the lack of a rate, unless the baseline had one in spite of it.
 	isExplained := p.now.hasDefect() && (!sustains(t.Base) || !p.base.hasDefect())
 
@@ -75,6 +79,21 @@ func (p *clusterPair) warnOfOverload(reason Doubt, why i18n.Msg) {
 			p.decline(p.name, reason, nil, inState(state, i18n.Textf(why, wordRate(is.Load))))
 			return
 		}
+	}
+}
+
+// reportShortage fails a cluster whose stated disks have become too small. Like an overload, that is a warning if no baseline had enough.
+func (p *clusterPair) reportShortage(keys []Difference) {
+	t := p.throughput
+	why := i18n.Textf("the disks are too small for the load and the retention: %s", t.New.Shortage)
+	switch {
+	case sustains(t.Base) && t.Base.Shortage.IsZero():
+		p.report(Problem{Class: Regression, metric: sustainable, isFinal: true, Why: why, Failures: []string{auditrecord.States[0]}}, keys)
+	case p.now.isOfScenario(): // its runs may be meant to fill a disk
+	case t.Base == nil:
+		p.decline(p.name, newCluster, nil, why)
+	default:
+		p.decline(p.name, InvalidRuns, nil, why)
 	}
 }
 

@@ -12,6 +12,7 @@
 //	kafka, rocketmq, rabbitmq         the brokers, with their client libraries and settings
 //	blocker                           rules and causes: what keeps a client from writing or reading now
 //	workload                          the applications and their history
+//	retention                         what a broker keeps on its disks under a steady load
 //	.                                 the contract of a model, and tables of settings
 //	internal/consensus, internal/rpc  Raft as a pure state machine; requests and responses
 package models

@@ -22,6 +22,8 @@ type Probe struct {
 	Rate float64
 	// Rough shortens the run, for a figure that decides nothing.
 	Rough bool
+	// Storage asks for Measurement.Storage.
+	Storage bool
 }
 
 // Tolerance is the fraction of the rate by which a backlog may grow in a steady state. Batches make a probe that uneven.
@@ -84,6 +86,10 @@ func (b *Bench) Run(ctx context.Context, p Probe) (m *Measurement, err error) {
 	}
 	b.last = p
 	x := b.x
+	var stored storageSample
+	if p.Storage {
+		stored = x.sampleStorage()
+	}
 	// Unlike the rate max, a flood is finite even if a library answers at once.
 	flood := min(floodRate, float64(p.Scenario.HardwareOf(p.System).NIC)*float64(len(p.System.Hosts))/p.System.PeakLoad().MessageSize)
 	x.offer(cmp.Or(p.Rate, flood))
@@ -103,6 +109,9 @@ func (b *Bench) Run(ctx context.Context, p Probe) (m *Measurement, err error) {
 	}
 	m = x.measurement(w, p.Rate)
 	m.Events = x.w.K.Events() - events
+	if p.Storage {
+		m.Storage = x.measureStorage(stored, w, m.Partitions)
+	}
 	return m, nil
 }
 

@@ -36,6 +36,7 @@ type Measurement struct {
 	Resources  result.Resources
 	Brokers    []string // the servers that can hold messages
 	Partitions []Partition
+	Storage    []Storage // at the rate Lasting
 	Config     result.Config
 	TraceHash  string
 }

@@ -103,9 +103,14 @@ func (n *node) any(holds func(pair) bool) bool {
 // AssumesHardware reports whether a value of a system's hardware, such as disk.bandwidth, is a guess: it is not written,
 // and comes from the default profile or from one that is marked as assumed.
 func (s *Scenario) AssumesHardware(sys *System, path string) bool {
-	device, key, _ := strings.Cut(path, ".")
-	if sys.node.get(device).get(key) != nil || s.root.get(device).get(key) != nil {
+	if s.StatesHardware(sys, path) {
 		return false
 	}
 	return s.Assumed.Hardware || (sys.node.get("hardware") == nil && s.root.get("hardware") == nil)
+}
+
+// StatesHardware reports whether the file itself has a value of a system's hardware, such as disk.capacity.
+func (s *Scenario) StatesHardware(sys *System, path string) bool {
+	device, key, _ := strings.Cut(path, ".")
+	return sys.node.get(device).get(key) != nil || s.root.get(device).get(key) != nil
 }

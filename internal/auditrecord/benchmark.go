@@ -29,6 +29,8 @@ type Rates struct {
 	States [len(States)]Rate
 	// Load is the rate that the files state; 0 if they state none.
 	Load result.Number
+	// Shortage says why the stated disks are too small for Load and the retention; zero if they are not.
+	Shortage result.Text
 	// Assumed names the guesses on which the rates rest, and Setup describes the hardware and the clients.
 	Assumed []string
 	Setup   result.Text

@@ -238,7 +238,7 @@ func topicConfig(r *models.Resolved) replica.TopicConfig {
 		t.Log.MaxCompactionLag = r.Int(s, "max.compaction.lag.ms")
 		t.Log.SegmentMillis = min(t.Log.SegmentMillis, t.Log.MaxCompactionLag) // LogConfig.maxSegmentMs
 	}
-	t.Log.RetentionMillis = retention(r)
+	t.Log.RetentionMillis = retentionMillis(r)
 	t.Log.ProducerIDMillis = r.Int(models.Broker, "producer.id.expiration.ms")
 	if !r.AtLeast("3.4") { // LogManager@3.2.3
 		t.Log.ProducerIDMillis = r.Int(models.Broker, "transactional.id.expiration.ms")
@@ -252,9 +252,9 @@ func topicConfig(r *models.Resolved) replica.TopicConfig {
 	return t
 }
 
-// retention is a topic's retention.ms. The broker's default comes in three units, the finest counts, and a
+// retentionMillis is a topic's retention.ms. The broker's default comes in three units, the finest counts, and a
 // negative one of any unit means for ever (KafkaConfig.getLogRetentionTimeMillis).
-func retention(r *models.Resolved) int64 {
+func retentionMillis(r *models.Resolved) int64 {
 	if r.IsSet(models.Topic, "retention.ms") || r.IsSet(models.Broker, "log.retention.ms") {
 		return r.Int(models.Topic, "retention.ms")
 	}

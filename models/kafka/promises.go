@@ -101,7 +101,7 @@ func (t *terms) topic(c *Cluster, r *models.Resolved) {
 	t.unclean = t.unclean || r.Bool(models.Topic, "unclean.leader.election.enable")
 	t.flush = max(t.flush, r.Int(models.Topic, "flush.messages"))
 	t.compact = t.compact || strings.Contains(r.Str(models.Topic, "cleanup.policy"), "compact")
-	age := retention(r)
+	age := retentionMillis(r)
 	t.retention = t.retention || (age >= 0 && (age < usualRetention || c.expiredEarly())) || r.Int(models.Topic, "retention.bytes") >= 0
 }
 

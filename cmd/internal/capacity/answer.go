@@ -85,6 +85,7 @@ func (sys System) targetText() i18n.Text {
 	z := sys.Sizing
 	given := i18n.Pluralf(z.GivenMachines, "%s=%d (%d machine)", "%s=%d (%d machines)", z.Key, z.Given, z.GivenMachines)
 	worst := slices.MinFunc(sys.States, func(a, b State) int { return cmp.Compare(a.wholeRate(), b.wholeRate()) })
+	space := sys.spaceAt(z.Rate)
 
 	var verdict, doubt, margin i18n.Text
 	switch {
@@ -92,11 +93,14 @@ func (sys System) targetText() i18n.Text {
 		verdict = i18n.Textf("%s carries %s messages/s in every state.", given, figure(z.Rate))
 	case worst.Offline > 0:
 		verdict = i18n.Textf("%s does NOT carry %s messages/s: %s, it has %s offline.", given, figure(z.Rate), worst.label(), partitions(sys.Model, worst.Offline))
+	case !space.fits():
+		verdict = i18n.Textf("%s does NOT carry %s messages/s: %s needs %s, and its disk has %s.", given, figure(z.Rate),
+			space.Brokers[0].Host, space.Brokers[0].wordNeed(), wordBytes(float64(space.Stated)))
 	default:
 		verdict = i18n.Textf("%s does NOT carry %s messages/s (%s).", given, figure(z.Rate), worst.Failure.label())
 	}
 
-	if z.WithinRange {
+	if z.WithinRange && space.fits() {
 		doubt = i18n.T("The target lies within the range, so a real cluster may answer otherwise.")
 	}
 	if z.AtLowEnd > 0 {

@@ -143,6 +143,9 @@ func (c *cluster) measure(ctx context.Context, target float64) (System, error) {
 	if err := healthy.measure(ctx, saturated.firstGuess(), c.statedRate(), target); err != nil {
 		return out, err
 	}
+	if out.Space, err = healthy.listSpace(ctx, c.statedRate(), target); err != nil {
+		return out, err
+	}
 	state := healthy.state()
 	if state.Helps, err = healthy.improvements(ctx, state.Limit); err != nil {
 		return out, err
@@ -166,6 +169,7 @@ func (c *cluster) measure(ctx context.Context, target float64) (System, error) {
 		return out, nil
 	}
 
+	healthy.space = out.spaceAt(target)
 	out.Sizing, err = c.sizeWithRange(ctx, target, append([]*search{healthy}, failures...), out.States)
 	if err == nil && len(failures) > 0 {
 		out.Impact, err = failures[len(failures)-1].measureImpact(ctx, min(target, aim*healthy.rate()))

@@ -12,7 +12,7 @@ import (
 
 // This file measures the two rates that compare --against judges.
 
-// MeasureRates is for mqsim compare. It finds the sustainable rates of a system, healthy and with a broker down, and nothing else.
+// MeasureRates is for mqsim compare. It finds the sustainable rates of a system, healthy and with a broker down, and checks a stated disk.
 // They are those of Run, unless parts of an assumed load are stated.
 func MeasureRates(ctx context.Context, sc *scenarios.Scenario, sys *scenarios.System, stated Load) (*auditrecord.Rates, error) {
 	c := cluster{name: sys.Name, stated: stated, bench: new(runner.Bench)}.of(sc, sys)
@@ -35,6 +35,16 @@ func MeasureRates(ctx context.Context, sc *scenarios.Scenario, sys *scenarios.Sy
 	out.States[0], out.States[1] = healthy.state().summarize(), healthy.state().summarize()
 	if healthy.rate() == 0 {
 		return out, nil
+	}
+
+	if c.statedDisk() > 0 {
+		space, err := c.measureSpace(ctx, c.statedRate(), healthy.rate())
+		if err != nil {
+			return nil, err
+		}
+		if !space.fits() {
+			out.Shortage = space.describe()
+		}
 	}
 
 	down, guess, err := healthy.chooseFailure(ctx, c.listBrokerFailures(saturated.Measurement))

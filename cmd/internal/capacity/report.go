@@ -38,6 +38,7 @@ type System struct {
 	Setup   *Setup      `json:"setup,omitempty"`
 	States  []State     `json:"states"`
 	CatchUp *CatchUp    `json:"catch_up,omitempty"`
+	Space   []*Space    `json:"disk_space,omitempty"` // for the scenario's own rate and for the target
 	Sizing  *Sizing     `json:"target,omitempty"`
 	Impact  *Impact     `json:"impact,omitempty"` // only with a target
 	Notes   []i18n.Text `json:"notes,omitempty"`
@@ -128,14 +129,23 @@ func (r *Report) MissedTarget() (names []string) {
 	return names
 }
 
-// Overloaded names the systems that do not sustain the scenario's own rate, in some state.
+// Overloaded names the systems that do not sustain the scenario's own rate in some state, or whose disks are too small for it.
 func (r *Report) Overloaded() (names []string) {
 	for _, sys := range r.Systems {
-		if slices.ContainsFunc(sys.States, func(s State) bool { return s.isOverloaded(sys.Load) }) {
+		lacksSpace := !sys.Setup.assumes(assumedLoad) && !sys.spaceAt(sys.Load).fits()
+		if lacksSpace || slices.ContainsFunc(sys.States, func(s State) bool { return s.isOverloaded(sys.Load) }) {
 			names = append(names, sys.Name)
 		}
 	}
 	return names
+}
+
+// spaceAt returns the disk space for a rate; nil if that is not known.
+func (sys System) spaceAt(rate float64) *Space {
+	if i := slices.IndexFunc(sys.Space, func(s *Space) bool { return s.Rate == rate }); i >= 0 {
+		return sys.Space[i]
+	}
+	return nil
 }
 
 // wholeRate is the rate that is sustained with all partitions; 0 if some are offline.
@@ -194,7 +204,7 @@ func (r *Report) Results() *result.File {
 			if state.Failure == brokerDown && sys.CatchUp != nil {
 				res.Metrics["catch_up"] = sys.CatchUp.Time // so that compare --budget catch_up=25% can limit it
 			}
-			if sys.Sizing != nil && state.wholeRate() < sys.Sizing.Rate {
+			if sys.Sizing != nil && (state.wholeRate() < sys.Sizing.Rate || !sys.spaceAt(sys.Sizing.Rate).fits()) {
 				res.Verdict = result.Fail
 			}
 			f.Results = append(f.Results, res)

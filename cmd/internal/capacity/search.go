@@ -45,6 +45,7 @@ type search struct {
 	best   *trial // the highest sustained rate
 	above  *trial // the lowest higher rate, which was not sustained
 	outage bool   // not even a light load is sustained
+	space  *Space // for the target, in the healthy state
 }
 
 func (s *search) rate() float64 {

@@ -65,6 +65,8 @@ type sizer struct {
 	step     int     // sizes are multiples of it, so that zones stay equal
 	tooSmall int     // the largest size that is ruled out
 	healthy  float64 // the capacity of the given cluster
+	// space is what the given cluster needs for the target. Unlike a rate, it has no range, so the low end needs no more.
+	space *Space
 	// known has the states of each size that was tried, the gravest first. A search for a higher rate continues them.
 	known map[int][]*search
 }
@@ -115,8 +117,8 @@ func (c *cluster) sizeWithRange(ctx context.Context, target float64, given []*se
 // cluster than the one found may also carry it.
 func (c *cluster) size(ctx context.Context, target float64, given []*search, known map[int][]*search) (*Sizing, error) {
 	key, worst := sizeKeys[c.sys.Model], weakest(given)
-	z := &sizer{cluster: c, step: 1, healthy: given[0].rate(), known: known}
-	z.Sizing = Sizing{Rate: target, Carried: worst.wholeRate() >= target, Key: key, Given: int(c.sys.Set.Int(models.Topology, key))}
+	z := &sizer{cluster: c, step: 1, healthy: given[0].rate(), space: given[0].space, known: known}
+	z.Sizing = Sizing{Rate: target, Carried: worst.wholeRate() >= target && z.space.fits(), Key: key, Given: int(c.sys.Set.Int(models.Topology, key))}
 	z.GivenMachines = len(c.sys.Hosts)
 	if c.sys.Model != "rocketmq" { // a broker group brings its own replicas and spans the zones
 		z.step = max(1, len(c.sys.ZoneNames()))
@@ -150,6 +152,7 @@ func (z *sizer) setting(size int) string { return fmt.Sprintf("%s=%d", z.Key, si
 // grow sets Smallest to a size that carries the target, or Why to the reason that there is none.
 func (z *sizer) grow(ctx context.Context, worst *search) error {
 	largest := int(z.sys.Table.Find(models.Topology, z.Key).Max) / z.step * z.step
+	space := z.space
 	for z.tooSmall = z.Given; z.tooSmall < largest; {
 		size := min(largest, (max(3, 2*z.tooSmall)+z.step-1)/z.step*z.step)
 		next, err := z.weakestAt(ctx, size, func(s *search) error { return s.find(ctx, 2*cmp.Or(worst.rate(), z.healthy, 1), z.Rate) })
@@ -157,6 +160,7 @@ func (z *sizer) grow(ctx context.Context, worst *search) error {
 			z.Why = i18n.Textf("%s could not be tried: %s", z.setting(size), invalid.Text())
 			return nil
 		}
+		isDoubled := size >= 2*z.tooSmall
 		switch {
 		case err != nil:
 			return err
@@ -166,7 +170,14 @@ func (z *sizer) grow(ctx context.Context, worst *search) error {
 		case next.countOffline() > 0:
 			z.Why = needsReplicas.Text()
 			return nil
-		case next.rate() <= worthwhile*worst.rate() && size >= 2*z.tooSmall:
+		case !next.space.fits():
+			if size == largest || (isDoubled && !next.space.isClearlyBelow(space)) {
+				z.Why = i18n.Textf("More machines alone do not help: with %s, a broker needs %s.", z.setting(size), next.space.Brokers[0].wordNeed())
+				return nil
+			}
+			z.tooSmall, space = size, next.space
+			continue
+		case next.rate() <= worthwhile*worst.rate() && isDoubled:
 			z.Why = i18n.Textf("More machines alone do not help beyond %s: %s sustains %s messages/s (%s). %s",
 				z.setting(z.tooSmall), z.setting(size), figure(next.rate()), next.failure.label(), next.state().Why)
 			return nil
@@ -222,7 +233,11 @@ func (z *sizer) weakestAt(ctx context.Context, size int, measure func(*search) e
 		z.known[size] = states
 	}
 
-	for _, s := range z.known[size] {
+	states := z.known[size]
+	if healthy := states[len(states)-1]; !healthy.space.fits() {
+		return healthy, nil
+	}
+	for _, s := range states {
 		if s.outage || s.countOffline() > 0 {
 			return s, nil
 		}
@@ -245,6 +260,12 @@ func (z *sizer) listStates(ctx context.Context, size int) ([]*search, error) {
 	placed, err := healthy.probe(ctx, lightRate(capacity), true)
 	if err != nil {
 		return nil, err
+	}
+
+	if z.space != nil && z.space.Stated > 0 {
+		if healthy.space, err = c.measureSpace(ctx, z.space.Rate, capacity); err != nil || !healthy.space.fits() {
+			return []*search{healthy}, err
+		}
 	}
 
 	states, err := c.failures(ctx, placed.Measurement, capacity)

@@ -173,6 +173,9 @@ func (sys System) items() (items []i18n.Text) {
 	if sys.CatchUp != nil {
 		items = append(items, i18n.Textf("catch-up: %s", sys.CatchUp.Why))
 	}
+	for _, s := range sys.Space {
+		items = append(items, i18n.Textf("disk space: %s", s.describe()))
+	}
 	return items
 }
 
@@ -226,6 +229,8 @@ func span(seconds float64) i18n.Text {
 		return i18n.Textf("%s ms", figure(round(seconds*1000)))
 	case seconds < 120:
 		return i18n.Textf("%s s", figure(round(seconds)))
+	case seconds < 3*3600:
+		return i18n.Textf("%s minutes", figure(significant(seconds/60, 2)))
 	}
-	return i18n.Textf("%s minutes", figure(significant(seconds/60, 2)))
+	return i18n.Textf("%s hours", figure(significant(seconds/3600, 2)))
 }

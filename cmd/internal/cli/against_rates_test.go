@@ -155,3 +155,14 @@ func TestAHarmlessEditRaisesNoAlertInTheHistory(t *testing.T) {
 		}
 	}
 }
+
+func TestARetentionThatFillsTheDisksFails(t *testing.T) {
+	testflag.Long(t)
+	start := files{"pay.yaml": slowDisks}.Replacing("1MB}", "1MB, capacity: 10GB}", "factor: 1", "factor: 1, retention.ms: 3600000")
+	t.Chdir(filetree.NewRepository(t, start))
+
+	start.Replacing("3600000", "7200000").Write(t, ".")
+	requireGate(t, "HEAD .", codeOK, "^OK")
+	start.Replacing("3600000", "86400000").Write(t, ".")
+	requireGate(t, "HEAD .", codeFail, `(?s)^REGRESSION.*the disks are too small.*10\s+GB`)
+}

@@ -50,7 +50,9 @@ func (s steady) digest() string {
 	sc.Faults, sc.Operations = nil, nil
 	sc.Duration, sc.Warmup = 0, 0
 	sc.Drain = workload.Drain{}
-	sc.Hardware.Capacity = 0
+	if sc.Assumed.Load && s.load.Rate == (capacity.Target{}) { // only a stated load has to fit on the disks
+		sc.Hardware.Capacity = 0
+	}
 	return fmt.Sprintf("%x", sha256.Sum256(fmt.Appendln(nil, sc.Canonical(s.name), sc.Seed, sc.Assumed, sc.StandsFor(s.findSystem()), s.load)))
 }
 

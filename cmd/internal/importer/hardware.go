@@ -14,7 +14,7 @@ import (
 
 // The most that a scenario can have.
 const (
-	maxDisk  = 4 << 40 // bytes
+	maxDisk  = 1 << 50 // bytes
 	maxCores = 256
 )
 

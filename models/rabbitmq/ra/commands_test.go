@@ -239,7 +239,7 @@ func TestSnapshotIsTakenWhenTheLogIsMuchLongerThanTheState(t *testing.T) {
 func TestPinnedLogIsExaminedAgainAfterSomeEntries(t *testing.T) {
 	s := following(t)
 	s.m.pins = true
-	s.commit(snapshotInterval)
+	s.commit(SnapshotInterval)
 	s.m.pins = false
 	s.commit(pinInterval - 1)
 	require.Zero(t, s.m.taken)
@@ -276,7 +276,7 @@ func TestServerThatItsMachineEndsSendsNothingAndTakesNoSnapshot(t *testing.T) {
 	require.NotContains(t, s.said, "raft: append to 1")
 
 	s = following(t)
-	s.commit(snapshotInterval - 1)
+	s.commit(SnapshotInterval - 1)
 	s.m.stops = true
 	s.commit(1)
 	require.Zero(t, s.m.taken)

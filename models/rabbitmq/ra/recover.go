@@ -22,7 +22,7 @@ var ErrChecksum = i18n.Errorf("a record before the last one has a wrong checksum
 // ends a file. It fails with ErrChecksum for a write-ahead log that is damaged before its end.
 func Recover(env Env, opt Options) (*Store, error) {
 	if opt.MaxWAL == 0 {
-		opt.MaxWAL = 512 << 20
+		opt.MaxWAL = DefaultMaxWAL
 	}
 	if opt.SegmentMax == 0 {
 		opt.SegmentMax = 4096

@@ -5,9 +5,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
-// snapshotInterval is how many more entries than live ones a log has before a snapshot replaces them
+// SnapshotInterval is how many more entries than live ones a log has before a snapshot replaces them
 // (ra_snapshot's min_snapshot_interval).
-const snapshotInterval = 4096
+const SnapshotInterval = 4096
 
 // pinInterval is after how many entries a pinned log is examined again, which takes a pass over the unacknowledged messages.
 const pinInterval = 256
@@ -50,10 +50,10 @@ func (s *Server) maybeSnapshot() {
 	last, _ := s.replica.Snapshot()
 	last = max(last, s.snapshotAt)
 	applied := s.replica.Applied()
-	if s.ended || s.snapshots == nil || applied < max(last+snapshotInterval, s.pinnedTo) {
+	if s.ended || s.snapshots == nil || applied < max(last+SnapshotInterval, s.pinnedTo) {
 		return
 	}
-	if live := s.snapshots.Live(); applied < last+snapshotInterval+consensus.Index(live) || 4*live > int(applied-last) {
+	if live := s.snapshots.Live(); applied < last+SnapshotInterval+consensus.Index(live) || 4*live > int(applied-last) {
 		return
 	}
 	if s.snapshots.Pins((last + applied) / 2) {

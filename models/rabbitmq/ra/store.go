@@ -11,6 +11,9 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
+// DefaultMaxWAL is the default of raft.wal_max_size_bytes.
+const DefaultMaxWAL = 512 << 20
+
 // Env is what the storage knows of its program.
 type Env interface {
 	FS() *sim.FS
@@ -26,7 +29,7 @@ type Env interface {
 // Options are settings.
 type Options struct {
 	Dir        string // of the node: quorum/rabbit@n1
-	MaxWAL     int64  // raft.wal_max_size_bytes; 0: 512 MiB
+	MaxWAL     int64  // raft.wal_max_size_bytes; 0: DefaultMaxWAL
 	SegmentMax int    // raft.segment_max_entries; 0: 4096
 	SyncArg    uint32 // of File.Sync
 }
