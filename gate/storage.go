@@ -11,7 +11,9 @@ import (
 	"github.com/mqsim/mqsim/models"
 )
 
-// This file fails a change after which servers no longer find their data, or have less room for it. No simulation shows that, because each begins with a new cluster.
+// This file fails a change after which servers no longer find their data, or have less room for it. No simulation shows that,
+// because each begins with a new cluster.
+//
 // The importer finds the addresses (auditrecord.VolumeID). Commands that keep the data, such as docker compose -p and terraform state mv,
 // are in no file, so the user accepts such a change. Only compare --against knows the folders of Compose projects: two stored audits may
 // be of copies in different folders.
