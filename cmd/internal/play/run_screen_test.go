@@ -228,8 +228,8 @@ func (b *tab) mistypeYAML() {
 	require.Equal(t, "rabbitmq slow", b.listClusters())
 	require.Equal(t, "2 of 4 clusters", b.texts("#clusters"))
 	b.await("#expectations summary.failed")
-	require.Contains(t, b.texts("#expectations .met"), "RabbitMQ: lost == 0")
-	require.Contains(t, b.texts("#expectations .failed"), "slow: lost == 0")
+	require.Contains(t, b.texts("#expectations .met"), "slow: lost == 0")
+	require.Contains(t, b.texts("#expectations .failed"), "RabbitMQ: lost == 0")
 
 	b.useButton("#yaml")
 	b.Do(`(area => { area.value = area.value.replaceAll('slow', 'late'); })(document.querySelector('#yaml-text'))`)
