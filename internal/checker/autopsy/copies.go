@@ -69,8 +69,13 @@ func Copies(bio []sim.Note, events []sim.DomainEvent) []Copy {
 			}
 			c.disk = why == DiskLost || why == CorruptedOnDisk || why == damage
 			if why == tornRecord {
-				c.power = c.power || lostPower(events, c.Host, c.Cache, n.At)
-				c.half = !c.power && findDamagedHost(events, c.Host) == nil
+				// A recovery takes a corrupt record for a torn one too. On a damaged host, a power loss explains only what was not flushed.
+				isDamaged, until := findDamagedHost(events, c.Host) != nil, n.At
+				if isDamaged {
+					until = min(c.Platter, n.At)
+				}
+				c.power = c.power || lostPower(events, c.Host, c.Cache, until)
+				c.half = !c.power && !isDamaged
 				c.lied = c.lied || liedBeforePowerLoss(events, c.Host, c.Cache, min(c.Platter, n.At))
 			}
 		case NotePowerLoss:

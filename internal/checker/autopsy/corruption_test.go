@@ -18,6 +18,8 @@ func TestCorruptionCountsOnlyWhereNothingElseExplainsALoss(t *testing.T) {
 	for _, c := range []struct{ name, want, trace, newLeader string }{
 		{name: "dropped by a recovery", want: CorruptedOnDisk, trace: "written a\nacked c\nremoved a consumed"},
 		{name: "after a damaged record", want: CorruptedOnDisk, trace: "written a\nacked c\nremoved a torn record"},
+		{name: "flushed before a power loss", want: CorruptedOnDisk, trace: "written a\nsynced a\nacked c\ndark a\nremoved a torn record"},
+		{name: "torn by a power loss", want: UnsyncedPageCache, trace: "written a\nacked c\ndark a\nremoved a torn record"},
 		{name: "taken for a torn write", want: CorruptedOnDisk, trace: "written a\nacked c\nremoved a unsynced-page-cache"},
 		{name: "the metadata lost its queue", want: CorruptedOnDisk, trace: "written a\nacked c\nremoved a queue-deleted"},
 		{name: "the fault deleted its file", want: CorruptedOnDisk, trace: "written a\nacked c\nremoved a damage"},
@@ -34,6 +36,7 @@ func TestCorruptionCountsOnlyWhereNothingElseExplainsALoss(t *testing.T) {
 		a.Install(models.ServerService, sim.Range{}, nil)
 		a.Disk(0).Stats.Damaged = 1
 		w.Emit(a, "fault-start", "", "")
+		w.Trace.Events = append(w.Trace.Events, darkness(c.trace)...)
 		if c.newLeader != "" {
 			w.Trace.Events = append(w.Trace.Events, sim.DomainEvent{At: 2 * sim.Second, Host: &sim.Host{Name: c.newLeader}, Kind: "leader-elected"})
 		}
