@@ -559,7 +559,8 @@ func (h *History) Vanished() (ids []sim.MsgID) {
 	}
 	for i := range h.Deliveries {
 		d := &h.Deliveries[i]
-		if s := h.Send(d.ID); s != nil && d.Flags&First != 0 && d.Offset >= 0 && s.Outcome() == models.Acked && !s.Served() &&
+		isFromLog := d.Offset >= 0 || d.Part == NoPart // a retry topic is a log too, although its offsets are not recorded
+		if s := h.Send(d.ID); s != nil && d.Flags&First != 0 && isFromLog && s.Outcome() == models.Acked && !s.Served() &&
 			slices.ContainsFunc(h.Audience(d.ID), func(g int) bool { return h.Received(g, d.ID) == 0 && h.Owes(g, d.ID) }) {
 			ids = append(ids, d.ID)
 		}
