@@ -29,6 +29,8 @@ type judged struct {
 	cut      bool       // see interrupted
 	short    bool       // there was no time for the other seeds, or for all advice
 
+	reasonsOf func([]sim.MsgID) [][]result.Reason // see playback.Verdict
+
 	others  []*judged // the repetitions with other seeds
 	replays []*judged // those of them that were run again for their causes
 	hasLoss bool      // it is a replay from which the report takes a loss
@@ -47,7 +49,7 @@ func (d *judged) forget() {
 	if d.watched != nil {
 		discardSteps(d.watched)
 	}
-	d.first, d.findings, d.watched = nil, nil, nil
+	d.first, d.findings, d.watched, d.reasonsOf = nil, nil, nil, nil
 }
 
 // rename gives the system of a run another name.

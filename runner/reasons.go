@@ -100,7 +100,7 @@ func (d *judged) explain() {
 	for i := range r.Harms {
 		r.Harms[i].Storage = x.locate(&r.Harms[i], victims[i])
 	}
-	explainer.Harms(o.impaired, victims, d.findings)
+	d.reasonsOf = explainer.Harms(o.impaired, victims, d.findings)
 	r.Caveats = append(r.Caveats, x.caveats()...)
 	r.Incidents = ledger.Merge(r.Incidents)
 	ledger.CountTrickles(x.driver.History(), r.Incidents)

@@ -97,7 +97,7 @@ func (d *judged) planSequence(s result.Selection) (*playback.Plan, error) {
 		}
 		first = &id
 	}
-	found := playback.Verdict{Lost: x.lost, Traces: d.findings, Harms: d.res.Harms, Victims: d.judge.Victims(), Outages: d.outages()}
+	found := playback.Verdict{Lost: x.lost, Traces: d.findings, Harms: d.res.Harms, Victims: d.judge.Victims(), ReasonsOf: d.reasonsOf, Outages: d.outages()}
 	plan := playback.NewPlan(x.driver.History(), s, first, found, x.keyOf)
 	if plan.Empty() && s.Count > 0 {
 		return nil, &InputError{i18n.Errorf("%s sent no message at or after %s s", x.sys.Name, s.From)}

@@ -176,6 +176,8 @@ func TestSequencesTellTheFateOfAMessage(t *testing.T) {
 			[]string{"has processed", "broker-a-0 no longer has message A in a/pay-0: the log diverges", "Lost after delivery"}, "but lost"},
 		{"dead-letter", "p0-4", []string{"%DLQ%", "Skipped", "dead-letter queue"}, "has processed"},
 		{"unknown-send", "p0-11", []string{"with an unknown outcome: Remoting", "Outcome unknown", "the cluster still has"}, "A, A"},
+		{"two-duplicates", "p0-10", []string{"Duplicated", "Cause: consumer-0 lost its connection when n1 crashed"}, "to n2 broke"},
+		{"two-duplicates", "p0-50", []string{"Duplicated", "Cause: the connection of consumer-0 to n2 broke"}, "when n1 crashed"},
 		{"drop-head", "p0-5", []string{"n1 no longer has", "Expired or deleted", "x-max-length=5"}, "lost"},
 		{"delivery-limit", "p0-4", []string{"n1 no longer has", "but lost", "delivery limit"}, "has processed"},
 		{"pause-minority", "p0-12", []string{"network partition", "n1 is paused", "n1 no longer has", "Neither acknowledged"}, "but lost"},

@@ -58,7 +58,11 @@ type Run struct {
 	Samples        Samples
 	// GivenUp has, by error, the rule by which the client library gives a send up.
 	GivenUp map[string]result.Why
+	// Only, if set, has the messages whose causes are wanted. The other victims still serve as evidence.
+	Only []sim.MsgID
 }
+
+func (r *Run) wants(id sim.MsgID) bool { return r.Only == nil || slices.Contains(r.Only, id) }
 
 // Samples are the causes that were observed while clients waited, in order of time. A producer's partition may be
 // workload.NoPart, which stands for any.
@@ -91,6 +95,9 @@ func Explain(run Run, r *result.Result, victims [][]ledger.Victim) [][]Share {
 	}
 	all := make([][]Share, len(r.Harms))
 	for i := range r.Harms {
+		if run.Only != nil && !slices.ContainsFunc(victims[i], func(v ledger.Victim) bool { return run.wants(v.ID) }) {
+			continue
+		}
 		h := &r.Harms[i]
 		q := inquiry{facts: f, result: r, harm: h, victims: victims[i], line: f.lineOf(h, r)}
 		q.group = slices.IndexFunc(f.History.Groups, func(g workload.GroupInfo) bool { return g.Name == h.Subscriber })
@@ -146,8 +153,10 @@ func (q *inquiry) count(find finder) (all []Share) {
 
 	periods := make([]tally, len(starts))
 	for i, v := range q.victims {
-		next, _ := slices.BinarySearch(starts, acked[i]+1)
-		periods[next-1].add(cmp.Or(q.wipedInSync(v), find(v), q.line), acked[i])
+		if q.wants(v.ID) {
+			next, _ := slices.BinarySearch(starts, acked[i]+1)
+			periods[next-1].add(cmp.Or(q.wipedInSync(v), find(v), q.line), acked[i])
+		}
 	}
 
 	for _, t := range periods {
@@ -177,7 +186,9 @@ func (q *inquiry) countDeliveries(newFinder func() finder) []Share {
 	var t tally
 	find := newFinder()
 	for _, v := range q.victims {
-		t.add(cmp.Or(find(v), q.line), q.History.Deliveries[v.Delivery].At)
+		if q.wants(v.ID) {
+			t.add(cmp.Or(find(v), q.line), q.History.Deliveries[v.Delivery].At)
+		}
 	}
 	return t.shares(q.isServer)
 }

@@ -44,7 +44,7 @@ func (q *inquiry) sends() []Share {
 	for p := range q.History.Producers {
 		for seq, send := range q.History.Sends(p) {
 			switch id := sim.NewMsgID(uint32(p), uint32(seq)); {
-			case !q.includes(id, &send):
+			case !q.wants(id) || !q.includes(id, &send):
 			case q.harm.Status == ledger.Unanswered:
 				t.add(q.unanswered(q.badSend(p, seq)), send.Due)
 			default:

@@ -21,6 +21,8 @@ type Verdict struct {
 	Traces  []autopsy.Finding // of the lost messages
 	Harms   []result.Harm
 	Victims [][]ledger.Victim // of each harm
+	// ReasonsOf returns the reasons of each harm for some messages alone.
+	ReasonsOf func([]sim.MsgID) [][]result.Reason
 	// Outages are the incidents in which service was down.
 	Outages []result.Incident
 }
@@ -76,7 +78,7 @@ func (p *Plan) findOutcomes(h *workload.History, v Verdict) {
 			return slices.ContainsFunc(v.Victims[i], func(x ledger.Victim) bool { return x.ID == id })
 		}
 		if p.isComplete() || harm.Kind == result.HarmLost {
-			p.addHarm(h, &v, harm, p.numbers(hit))
+			p.addHarm(h, &v, i, p.numbers(hit))
 		}
 	}
 	lost := p.withOutcome(result.EffectLost)
@@ -117,8 +119,9 @@ func (p *Plan) addDelay(outages []result.Incident) {
 	}
 }
 
-// addHarm adds the outcomes of some victims of a harm, followed by the cause that the result has for it.
-func (p *Plan) addHarm(h *workload.History, v *Verdict, harm *result.Harm, victims []int) {
+// addHarm adds the outcomes of some victims of a harm, followed by their own causes.
+func (p *Plan) addHarm(h *workload.History, v *Verdict, index int, victims []int) {
+	harm := &v.Harms[index]
 	var order []outcome
 	messages := map[outcome][]int{}
 	for _, n := range victims {
@@ -137,35 +140,28 @@ func (p *Plan) addHarm(h *workload.History, v *Verdict, harm *result.Harm, victi
 	if len(victims) == 0 || len(harm.Reasons) == 0 {
 		return
 	}
-	harm = p.narrow(h, harm, victims)
+	harm = v.narrow(index, p.ids)
 	if harm.Kind == result.HarmLost || harm.Kind == result.HarmDiscarded {
 		p.lossCauses = append(p.lossCauses, harm.Reasons...)
 	}
 
 	cause := i18n.Textf("Cause: %s.", timeline.HarmCause(harm))
-	if len(harm.Reasons) > 1 {
-		cause = i18n.Textf("The run has %s such messages. %s", i18n.Number(harm.Count), cause)
-	}
 	if harm.Subscriber != "" && len(h.Groups) > 1 {
 		cause = i18n.Textf("This concerns %s. %s", harm.Subscriber, cause)
 	}
 	p.outcomes = append(p.outcomes, result.SequenceEffect{Kind: result.EffectCause, Text: cause})
 }
 
-// narrow returns a loss with only the cause of some victims, if the times of their acknowledgements leave just one.
-func (p *Plan) narrow(h *workload.History, harm *result.Harm, victims []int) *result.Harm {
-	if harm.Kind != result.HarmLost && harm.Kind != result.HarmSkipped && harm.Kind != result.HarmDiscarded {
-		return harm
+// narrow returns a harm as far as it concerns some messages.
+func (v *Verdict) narrow(index int, ids []sim.MsgID) *result.Harm {
+	own := v.Harms[index]
+	if len(own.Reasons) == 1 && !own.Reasons[0].Combined { // all its messages have that cause
+		return &own
 	}
-	own := *harm
-	own.Reasons = slices.DeleteFunc(slices.Clone(harm.Reasons), func(r result.Reason) bool {
-		return !slices.ContainsFunc(victims, func(n int) bool {
-			acked := result.Seconds(int64(h.Send(p.ids[n-1]).Done))
-			return r.From <= acked && acked <= r.To
-		})
-	})
-	if len(own.Reasons) != 1 {
-		return harm
+
+	own.Reasons, own.Count = v.ReasonsOf(ids)[index], 0
+	for _, r := range own.Reasons {
+		own.Count += r.Count
 	}
 	return &own
 }

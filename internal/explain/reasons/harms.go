@@ -2,6 +2,7 @@ package reasons
 
 import (
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/autopsy"
 	"github.com/mqsim/mqsim/internal/checker/ledger"
 	"github.com/mqsim/mqsim/internal/explain/harm"
@@ -14,8 +15,8 @@ import (
 )
 
 // Harms fills in the reasons of the harms, and the rules behind failed sends. victims has the messages of each harm,
-// and findings the traces of the lost ones.
-func (s *Explainer) Harms(faults *harm.Faults, victims [][]ledger.Victim, findings []autopsy.Finding) {
+// and findings the traces of the lost ones. It returns a function that finds the reasons of each harm for some messages alone.
+func (s *Explainer) Harms(faults *harm.Faults, victims [][]ledger.Victim, findings []autopsy.Finding) func([]sim.MsgID) [][]result.Reason {
 	for i := range s.r.GivenUp {
 		g := &s.r.GivenUp[i]
 		why := s.whyGivenUp(g.Status)
@@ -37,15 +38,23 @@ func (s *Explainer) Harms(faults *harm.Faults, victims [][]ledger.Victim, findin
 	for i, c := range run.History.Consumers {
 		run.ClientSettings[c.Name] = s.Driver.ConsumerState(i).Set
 	}
-	for i, shares := range harm.Explain(run, s.r, victims) {
-		h := &s.r.Harms[i]
-		h.Reasons = nil
-		for _, x := range shares {
-			r := s.reason(x.Cause, x.From, x.To)
-			r.Count, r.Combined = x.Count, x.Combined
-			h.Reasons = append(h.Reasons, r)
-		}
+	reasonsOf := func(only []sim.MsgID) [][]result.Reason {
+		run.Only = only
+		return sliceutil.Map(harm.Explain(run, s.r, victims), s.reasonsOfShares)
 	}
+	for i, reasons := range reasonsOf(nil) {
+		s.r.Harms[i].Reasons = reasons
+	}
+	return reasonsOf
+}
+
+func (s *Explainer) reasonsOfShares(shares []harm.Share) (reasons []result.Reason) {
+	for _, x := range shares {
+		r := s.reason(x.Cause, x.From, x.To)
+		r.Count, r.Combined = x.Count, x.Combined
+		reasons = append(reasons, r)
+	}
+	return reasons
 }
 
 // whyGivenUp returns the rule by which the client library gives up a send with an error.
