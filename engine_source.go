@@ -95,7 +95,7 @@ import "embed"
 //go:embed models/workload/*[^t].go
 //go:embed models/workload/jepsen/*[^t].go
 //go:embed result/*[^t].go result/redact.go result/result.go result/text.go result/verdict.go
-//go:embed runner/*[^t].go runner/inspect.go runner/interrupt.go runner/judge_input.go runner/placement.go runner/probe_placement.go runner/result.go runner/throughput.go
+//go:embed runner/*[^t].go runner/inspect.go runner/interrupt.go runner/judge_input.go runner/latent.go runner/placement.go runner/probe_placement.go runner/result.go runner/throughput.go
 //go:embed scenarios/*[^t].go scenarios/boot.go scenarios/digest.go scenarios/expect.go scenarios/lint.go scenarios/set.go
 //go:embed scenarios/internal/dictionary/*[^t].go
 //go:embed scenarios/internal/docgen/*[^t].go

@@ -17,6 +17,8 @@ type Kind struct {
 	ShiftsClock bool
 	// DisablesServer means that it can take a server out of service, so a random schedule counts it against the majority.
 	DisablesServer bool
+	// Latent means that it acts only if a program later does something particular, such as reading a file or the clock.
+	Latent bool
 	// Once means that it happens in an instant, and that nothing undoes it.
 	Once bool
 	// MayMiss means that a random schedule may aim it at a process or a file that is absent at that moment.
@@ -35,16 +37,16 @@ var kinds = map[string]Kind{
 	"loss":         {},
 	"bandwidth":    {},
 	"reset":        {},
-	"disk-slow":    {SlowsDisk: true},
-	"disk-stall":   {SlowsDisk: true, DisablesServer: true},
-	"disk-error":   {DisablesServer: true},
-	"disk-full":    {DisablesServer: true},
-	"disk-lie":     {},
-	"disk-corrupt": {Once: true, MayMiss: true},
-	"memory":       {},
+	"disk-slow":    {SlowsDisk: true, Latent: true},
+	"disk-stall":   {SlowsDisk: true, DisablesServer: true, Latent: true},
+	"disk-error":   {DisablesServer: true, Latent: true},
+	"disk-full":    {DisablesServer: true, Latent: true},
+	"disk-lie":     {Latent: true},
+	"disk-corrupt": {Once: true, MayMiss: true, Latent: true},
+	"memory":       {Latent: true},
 	"cpu":          {},
-	"clock-jump":   {ShiftsClock: true},
-	"clock-drift":  {ShiftsClock: true},
+	"clock-jump":   {ShiftsClock: true, Latent: true},
+	"clock-drift":  {ShiftsClock: true, Latent: true},
 	"client-crash": {EndsProcess: true, Crashes: true},
 }
 

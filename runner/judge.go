@@ -105,6 +105,7 @@ func (x *execution) judge() (*judged, error) {
 	origin.Propose(out.res, view.Faults)
 	if runtime.GOOS != "js" && x.how.ablate { // the linker then drops it from the engine for browsers
 		x.ablate(out.res)
+		out.res.Caveats = append(out.res.Caveats, x.describeIdleFaults(out.res)...)
 	}
 	origin.Tell(out.res, view.Faults, func(own []faults.Window) i18n.Text { return timeline.Origin(view, own) })
 	if x.notReady.IsZero() && !x.how.brief && !x.how.rerun {
