@@ -72,7 +72,7 @@ func (f fixture) scenario(t *testing.T) func(sets ...string) *scenarios.Scenario
 var suggestedSet = regexp.MustCompile(`--set (?:'([^']+)'|([^ )]+))`)
 
 // verify takes an imported scenario as it is, or with the flags that its refusals print. Only a stated version needs one,
-// unless the fixture has something that matters and cannot run.
+// unless the fixture has a compacted topic, or something else that matters and cannot run.
 func TestVerifyTakesWhatImportWrites(t *testing.T) {
 	cannotRun := map[string]string{"acting-master-role": "mode: acting-master", "rabbitmq-files": "x-dead-letter-exchange"}
 	opt := verify.Options{Cache: install.Cache(t.TempDir())}
@@ -84,7 +84,9 @@ func TestVerifyTakesWhatImportWrites(t *testing.T) {
 			_, refusals := verify.NewPlan(sc, opt)
 			var sets []string
 			for _, p := range refusals {
-				require.True(t, (stated && strings.Contains(p.Text.En, ".version=")) || strings.Contains(p.Error(), cmp.Or(cannotRun[f.name], "\n")), p.Error())
+				compacts := strings.Contains(p.Text.En, "cleanup.policy=delete")
+				require.True(t, (stated && strings.Contains(p.Text.En, ".version=")) || compacts || strings.Contains(p.Error(), cmp.Or(cannotRun[f.name], "\n")),
+					p.Error())
 				for _, m := range suggestedSet.FindAllStringSubmatch(p.Text.En, -1) {
 					sets = append(sets, m[1]+m[2])
 				}

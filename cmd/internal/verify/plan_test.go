@@ -51,6 +51,8 @@ func TestRefusals(t *testing.T) {
 		{kafka + "}}\nzones: [a, b]\nfaults: [{at: 1s, action: kill, selector: zone(a)}]", "name the hosts"},
 		{kafka + ", brokers: 70}}", "the limit on one machine is 64; use fewer"},
 		{kafka + ", producer: {transactional.id: t}}}", "transactional.id: this setting"},
+		{kafka + ", topic: {cleanup.policy: compact}, producer: {keys: 5}}}", "(--set kafka.topic.cleanup.policy=delete)"},
+		{kafka + ", broker: {log.cleanup.policy: 'delete,compact'}, producer: {keys: 5}}}", "(--set kafka.broker.log.cleanup.policy=delete)"},
 		{kafka + ", consumer: {fail: 1%}}}", "(--set kafka.consumer.fail=0%)"},
 		{kafka + ", streams: [{producers: [{rate: max}]}]}}", "(--set 'kafka.streams[0].producers[0].rate=100')"},
 		{kafka + ", broker: {replica.selector.class: RackAwareReplicaSelector}, consumer: {client.rack: a}}}", "replica.selector.class: this setting"},

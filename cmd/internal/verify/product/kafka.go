@@ -22,8 +22,10 @@ var kafkaProduct = Product{
 		models.Topology: "brokers coordination zookeepers controllers disks",
 		models.Broker:   "*", models.Topic: "*", models.ProducerSection: "*", models.ConsumerSection: "*",
 	},
-	except: models.Names{
-		models.Broker:          "replica.selector.class eligible.leader.replicas.version leader.replication.* follower.replication.*",
+	except: models.Names{ // a real run cannot tell a compacted message from a lost one
+		models.Broker: "replica.selector.class eligible.leader.replicas.version leader.replication.* follower.replication.* " +
+			"log.cleanup.policy=compact* log.cleanup.policy=delete,compact",
+		models.Topic:           "cleanup.policy=compact* cleanup.policy=delete,compact",
 		models.ProducerSection: "transaction*",
 		models.ConsumerSection: "error.handler.*",
 	},
