@@ -24,7 +24,7 @@ func (p *plan) assumed() []result.Text {
 
 func withFlag(what any, flag string) result.Text { return i18n.Textf("%s (%s)", what, flag) }
 
-// assumedServers lists the numbers of servers and the version.
+// assumedServers lists the numbers of servers, the version, and what is assumed of their programs.
 func (p *plan) assumedServers() (out []result.Text) {
 	for _, v := range p.Topology {
 		switch {
@@ -38,7 +38,10 @@ func (p *plan) assumedServers() (out []result.Text) {
 	if p.Version.From == importer.Assumed {
 		out = append(out, withFlag(p.product(), "--version"))
 	}
-	return out
+	if p.usesDLedger() {
+		out = append(out, i18n.T("a restarted DLedger leader accepts no sends until it is master (a real one does, and can lose them)"))
+	}
+	return append(out, p.Reading.AssumedImages()...)
 }
 
 // ownMachines word the assumption that servers do not fail together, by importer.Server.Unplaced.

@@ -1,6 +1,7 @@
 package audit
 
 import (
+	"fmt"
 	"os"
 	"slices"
 	"strings"
@@ -96,4 +97,24 @@ func TestABlockedPublishSaysWhetherItNeedsALongHeartbeat(t *testing.T) {
 		require.GreaterOrEqual(t, i, 0)
 		require.Equal(t, rate > 0, strings.Contains(findings[i].Note.En, "the 10 s that amqp091-go requests"), findings[i].Note.En)
 	}
+}
+
+func TestEveryUnknownImageIsAssumed(t *testing.T) {
+	const assumption = "the unknown image acme/mq:4.2 starts"
+	for _, file := range []string{
+		"compose.yaml\nservices: {rabbitmq: {image: '%s'}}",
+		"cluster.yaml\napiVersion: rabbitmq.com/v1beta1\nkind: RabbitmqCluster\nspec: {image: '%s'}",
+	} {
+		p := read(t, importer.Options{}, fmt.Sprintf(file, "acme/mq:4.2"))
+		require.Contains(t, fmt.Sprint(p.assumed()), assumption, file)
+		inv := importer.Inventory{Clusters: []*importer.Cluster{p.Cluster}}
+		require.Contains(t, inv.Scenario([]importer.File{{Name: "f"}}, "en").String(), "# assumed: "+assumption, file)
+
+		require.NotContains(t, fmt.Sprint(read(t, importer.Options{}, fmt.Sprintf(file, "rabbitmq:4.2")).assumed()), "image", file)
+	}
+}
+
+func TestDLedgerIsAssumedToRejectEarlySends(t *testing.T) {
+	const member = "broker.conf\nbrokerName=a\nenableDLegerCommitLog=true\ndLegerGroup=a\ndLegerSelfId=n0\ndLegerPeers=n0-a:1;n1-b:1;n2-c:1\n"
+	require.Contains(t, fmt.Sprint(read(t, importer.Options{}, member).assumed()), "a restarted DLedger leader")
 }

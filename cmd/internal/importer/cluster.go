@@ -252,7 +252,7 @@ func (r *clusterReader) clusters() []*Cluster {
 		c.defaults()
 		c.fillOrigins()
 		r.traceToValues(c)
-		c.Reading.Servers = serversOf(machines)
+		c.Reading.Servers, c.Reading.customImages = serversOf(machines), listCustomImages(machines)
 		c.origin.checks = r.checks
 		c.origin.cluster = k.cluster
 		c.origin.machines = machines

@@ -1,6 +1,7 @@
 package importer
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -18,32 +19,41 @@ const (
 	maxCores = 256
 )
 
-// sizesOf notes the CPU, the memory and the disk of the brokers.
+// sizesOf notes the CPU, the memory and the disk of the brokers. A scenario has one size for all, so each is the smallest that a broker has.
 func (c *Cluster) sizesOf(brokers []*deployment.Machine) {
 	c.hardware = listHardware(brokers)
-	for _, m := range brokers {
-		why := func(differs func(*deployment.Machine) bool) result.Text {
-			if slices.ContainsFunc(brokers, differs) {
-				return i18n.Textf("that of %s; the other servers differ", m.Label())
-			}
-			if m.Chart != "" {
-				return i18n.Textf("the default of %s", m.Chart)
-			}
-			return i18n.Raw(m.Instance)
-		}
-		if m.MilliCPU > 0 && c.cpu.Value == "" {
-			c.cpu = cpuOf(m, why(func(o *deployment.Machine) bool { return o.MilliCPU != m.MilliCPU }))
-		}
-		if m.Memory > 0 && c.Memory.Value == "" {
-			c.Memory = Value{Name: "memory", Value: source.SizeText(m.Memory), At: m.At, Why: why(func(o *deployment.Machine) bool { return o.Memory != m.Memory })}
-		}
-		if m.Space > 0 && c.Disk.Value == "" {
-			c.Disk = Value{Name: "capacity", Value: source.SizeText(min(m.Space, maxDisk)), At: m.At}
-			if m.Space > maxDisk {
-				c.Disk.Why = i18n.Textf("the files say %s, more than a run can fill", source.SizeText(m.Space))
-			}
+	if m, why := findSmallest(brokers, func(m *deployment.Machine) int64 { return m.MilliCPU }); m != nil && c.cpu.Value == "" {
+		c.cpu = cpuOf(m, cmp.Or(why, originOfResources(m)))
+	}
+	if m, why := findSmallest(brokers, func(m *deployment.Machine) int64 { return m.Memory }); m != nil && c.Memory.Value == "" {
+		c.Memory = Value{Name: "memory", Value: source.SizeText(m.Memory), At: m.At, Why: cmp.Or(why, originOfResources(m))}
+	}
+	if m, why := findSmallest(brokers, func(m *deployment.Machine) int64 { return m.Space }); m != nil && c.Disk.Value == "" {
+		c.Disk = Value{Name: "capacity", Value: source.SizeText(min(m.Space, maxDisk)), At: m.At, Why: why}
+		if m.Space > maxDisk {
+			c.Disk.Why = i18n.Textf("the files say %s, more than a run can fill", source.SizeText(m.Space))
 		}
 	}
+}
+
+// findSmallest returns the first broker with the smallest known size, or nil. why names it if the brokers differ.
+func findSmallest(brokers []*deployment.Machine, size func(*deployment.Machine) int64) (smallest *deployment.Machine, why result.Text) {
+	for _, m := range brokers {
+		if size(m) > 0 && (smallest == nil || size(m) < size(smallest)) {
+			smallest = m
+		}
+	}
+	if smallest != nil && slices.ContainsFunc(brokers, func(m *deployment.Machine) bool { return size(m) != size(smallest) }) {
+		why = i18n.Textf("that of %s; the other servers differ", smallest.Label())
+	}
+	return smallest, why
+}
+
+func originOfResources(m *deployment.Machine) result.Text {
+	if m.Chart != "" {
+		return i18n.Textf("the default of %s", m.Chart)
+	}
+	return i18n.Raw(m.Instance)
 }
 
 // Hardware returns what the files say about the brokers' machines, also what a scenario cannot express: cpu, memory, requests,

@@ -49,6 +49,21 @@ func TestCPULimitsAndInstanceTypes(t *testing.T) {
 	}
 }
 
+func TestUnequalBrokersGetTheWeakestValues(t *testing.T) {
+	const pool = "\n---\napiVersion: kafka.strimzi.io/v1beta2\nkind: KafkaNodePool\nmetadata: {name: %s, labels: {strimzi.io/cluster: c}}\n" +
+		"spec: {replicas: 1, roles: [broker, controller], resources: {limits: {%s}}, storage: {type: persistent-claim, size: %s}}"
+	keys := importText(t, "apiVersion: kafka.strimzi.io/v1beta2\nkind: Kafka\nmetadata: {name: c}\nspec: {kafka: {version: 4.1.0}}"+
+		fmt.Sprintf(pool, "a", "cpu: 8, memory: 16Gi", "100Gi")+
+		fmt.Sprintf(pool, "b", "cpu: 2, memory: 8Gi", "10Gi")+
+		fmt.Sprintf(pool, "c", "cpu: 4, memory: 4Gi", "50Gi")).Keys()
+	require.Equal(t, []string{"2", "4GiB", "10GiB"}, []string{keys["cpu.cores"], keys["cpu.memory"], keys["disk.capacity"]})
+
+	const service = "\n  k%d: {image: apache/kafka, environment: {KAFKA_NODE_ID: %[1]d, KAFKA_PROCESS_ROLES: 'broker,controller', " +
+		"KAFKA_CONTROLLER_QUORUM_VOTERS: '1@k1:9093,2@k2:9093', KAFKA_CONTROLLER_LISTENER_NAMES: C, KAFKA_LISTENERS: 'PLAINTEXT://:1,C://:9093%s'}}"
+	keys = importText(t, "services:"+fmt.Sprintf(service, 1, "")+fmt.Sprintf(service, 2, ",SSL://:2")).Keys()
+	require.Equal(t, "clients", keys["network.tls"])
+}
+
 func TestTLS(t *testing.T) {
 	const broker = "broker.id=1\n"
 	for text, want := range map[string]string{

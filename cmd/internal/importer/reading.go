@@ -11,7 +11,10 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer/product"
 	"github.com/mqsim/mqsim/cmd/internal/importer/source"
 	"github.com/mqsim/mqsim/internal/auditrecord"
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
 )
 
@@ -62,6 +65,8 @@ type Reading struct {
 	Warnings scenarios.Problems
 	// Ignored is what Options.Ignore has removed from Unread, from Warnings and from the facts of the cluster.
 	Ignored []Ignored
+
+	customImages []string
 }
 
 // Server is a service, resource or file that was taken as one or more servers.
@@ -199,6 +204,23 @@ func serversOf(machines []*deployment.Machine) []Server {
 		}
 	}
 	return out
+}
+
+// listCustomImages returns the images of some machines that mqsim does not know, whether or not it has read their Dockerfiles.
+func listCustomImages(machines []*deployment.Machine) (images []string) {
+	for _, m := range machines {
+		if name, _ := source.SplitImage(m.Version.Image); name != "" && product.PresetFor("image", name) == nil {
+			images = sliceutil.AppendNew(images, cmp.Or(source.Short(m.Version.Image), "*"))
+		}
+	}
+	return images
+}
+
+// AssumedImages words what is assumed of each image that mqsim does not know.
+func (r *Reading) AssumedImages() []result.Text {
+	return sliceutil.Map(r.customImages, func(image string) result.Text {
+		return i18n.Textf("the unknown image %s starts its server as the files suggest, and changes no other setting", image)
+	})
 }
 
 // distinctName returns the shortest end of the path of a server's file that no other server's file has.

@@ -145,6 +145,9 @@ func (c *Cluster) writeImported(p *Page, lang string, several bool) {
 	if c.Version.From == Assumed {
 		p.Add(2, "assumed: [version]", say(lang, "verify may run a nearby one"), Place{})
 	}
+	for _, text := range c.Reading.AssumedImages() {
+		p.Add(2, "# "+result.Plain(i18n.Sprintf(lang, "assumed: %s", text)), "", Place{})
+	}
 	if c.compactsByDefault() {
 		c = c.With(models.ProducerSection, "keys", assumedKeys)
 		c.Settings[models.ProducerSection][len(c.Settings[models.ProducerSection])-1].Why = i18n.T(needsKeys)

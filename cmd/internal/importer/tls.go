@@ -15,11 +15,14 @@ import (
 //
 // The TLS settings of cp-ansible, Confluent for Kubernetes, Koperator, RabbitMQ's charts and Spring Boot are not read.
 
-// noteTLS takes the encryption of the first broker for that of the cluster. The clients' own settings decide for them.
+// noteTLS encrypts the connections that any broker encrypts, since that costs throughput. The clients' own settings decide for them.
 func (r *clusterReader) noteTLS(c *Cluster, machines []*deployment.Machine) {
 	var tls deployment.TLS
-	if i := slices.IndexFunc(machines, deployment.IsBroker); i >= 0 {
-		tls = tlsOf(machines[i])
+	for _, m := range machines {
+		if deployment.IsBroker(m) {
+			own := tlsOf(m)
+			tls.Clients, tls.Servers = tls.Clients || own.Clients, tls.Servers || own.Servers
+		}
 	}
 	for _, section := range []models.Section{models.ProducerSection, models.ConsumerSection} {
 		settings := r.Out.Clients[deployment.Client{Model: c.Model, Section: section}]
