@@ -21,7 +21,7 @@ services:
       MQSIM_TOKEN: ${MQSIM_TOKEN:?set it to at least 16 random characters}
       MQSIM_READY: /tmp/ready.json
     healthcheck:
-      # A probe of a broker's port would start the clock, and would fail while a test has killed that broker.
+      # A probe of a broker's port would fail while a test has killed that broker.
       test: [CMD, mqsim, fault, list]
       interval: 1s
       retries: 30

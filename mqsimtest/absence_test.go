@@ -62,8 +62,8 @@ func (s rabbitShop) publish(ch *amqp.Channel, seconds int) {
 }
 
 // rabbitReport runs a session that must pass, and returns its report.
-func rabbitReport(t *testing.T, session func(rabbitShop)) (r *result.Result) {
-	mqsimtest.Run(t, mqsimtest.Config{RabbitMQ: 3}, func(t testing.TB, c *mqsimtest.Cluster) {
+func rabbitReport(t *testing.T, session func(rabbitShop), allowLoss ...string) (r *result.Result) {
+	mqsimtest.Run(t, mqsimtest.Config{RabbitMQ: 3, AllowLossIn: allowLoss}, func(t testing.TB, c *mqsimtest.Cluster) {
 		session(rabbitShop{t, c})
 		r = c.Report()
 	})

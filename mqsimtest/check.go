@@ -31,6 +31,9 @@ func (x *execution) check(t *tb, o *outcome, server *serve.Server) {
 			t.Log("mqsim:", problem.Text.En) // whether that is a bug is for the test to say: it may have ended first
 		}
 	}
+	if unchecked := server.Unchecked(); !unchecked.IsZero() && !x.cfg.AllowLoss {
+		o.unchecked = "mqsim: " + unchecked.En + "; turn on acks or publisher confirms, or set Config.AllowLossIn"
+	}
 	for _, b := range o.report.Broken {
 		t.Errorf("mqsim: an invariant of mqsim itself was violated (please report it): %s: %s", b.Invariant, b.Detail)
 	}

@@ -60,7 +60,7 @@ func TestLossIsALowerBoundWithoutAcknowledgements(t *testing.T) {
 			require.NoError(s.t, ch.Publish("", "orders", false, false, amqp.Publishing{DeliveryMode: amqp.Persistent}))
 			time.Sleep(2 * time.Second)
 			require.NoError(s.t, conn.Close())
-		})
+		}, "orders")
 
 		require.Equal(t, c.bound, slices.Contains(r.LowerBounds, "lost"), "%+v", c)
 		if c.bound {
@@ -71,4 +71,29 @@ func TestLossIsALowerBoundWithoutAcknowledgements(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestAFaultWithoutAcknowledgementsProvesNothing(t *testing.T) {
+	publish := func(leavesFirst bool) func(testing.TB, *mqsimtest.Cluster) {
+		return func(t testing.TB, c *mqsimtest.Cluster) {
+			conn, err := amqp.DialConfig("amqp://"+c.Addresses()[0], amqp.Config{Dial: c.Dial})
+			require.NoError(t, err)
+			ch, err := conn.Channel()
+			require.NoError(t, err)
+			_, err = ch.QueueDeclare("orders", true, false, false, false, nil)
+			require.NoError(t, err)
+			require.NoError(t, ch.Publish("", "orders", false, false, amqp.Publishing{DeliveryMode: amqp.Persistent}))
+			if leavesFirst {
+				require.NoError(t, conn.Close())
+			}
+
+			time.Sleep(time.Second)
+			c.Inject("pause n1 duration=1s")
+			time.Sleep(2 * time.Second)
+		}
+	}
+
+	require.Contains(t, failureOf(t, mqsimtest.Config{RabbitMQ: 1}, publish(false)), "a loss cannot be ruled out in orders")
+	mqsimtest.Run(t, mqsimtest.Config{RabbitMQ: 1, AllowLossIn: []string{"orders"}}, publish(false))
+	mqsimtest.Run(t, mqsimtest.Config{RabbitMQ: 1}, publish(true))
 }

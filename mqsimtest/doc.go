@@ -13,7 +13,8 @@
 //		...
 //	})
 //
-// The methods of [Cluster] inject the faults. The test fails if an acknowledged message was lost, skipped or missed, or
+// The methods of [Cluster] inject the faults. The test fails if a producer asks for no acknowledgements during a fault,
+// because a loss then cannot be ruled out. It also fails if an acknowledged message was lost, skipped or missed, or
 // if an injected fault never happened. Duplicates and failed sends do not fail it, and a client that never returned is
 // only logged. To assert on those, call [Cluster.Report], whose result also has NeverReturned and Missed.
 //

@@ -78,10 +78,17 @@ func Find(t testing.TB, cfg Config, test func(t testing.TB, c *Cluster)) *Failur
 	g := calm.generator
 	g.Actions, g.Unbounded, e.processes = cfg.Faults, cfg.Unbounded, g.Processes
 	g.SetPeriod(calm.state)
+
+	var found *Failure
 	if *flagFaults != "" || *flagSeed != 0 {
-		return e.given(g)
+		found = e.given(g)
+	} else {
+		found = e.search(g.Aim(calm.observed.Usage))
 	}
-	return e.search(g.Aim(calm.observed.Usage))
+	if found == nil && e.unchecked != "" { // only now, because a schedule that shows a loss says more
+		t.Fatal(e.unchecked)
+	}
+	return found
 }
 
 // explorer runs one test under many schedules.
@@ -90,6 +97,7 @@ type explorer struct {
 	execution
 	baseline                               chaos.Baseline
 	tried                                  int
+	unchecked                              string // the first outcome.unchecked
 	toldOfZombie, toldOfLeak, toldOfUnread bool
 	toldOf                                 map[result.ObjectionKind]bool
 }
@@ -108,6 +116,7 @@ func (e *explorer) try(seed uint64, s chaos.Schedule) *outcome {
 	}
 	o.abortIfUnusable(e.t)
 	e.tried++
+	e.unchecked = cmp.Or(e.unchecked, o.unchecked)
 	if e.tried == 1 {
 		e.t.Log("mqsim:", o.described)
 	}

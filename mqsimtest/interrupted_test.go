@@ -369,7 +369,7 @@ func TestTheNameOfAQueueStaysText(t *testing.T) {
 			time.Sleep(170 * time.Millisecond)
 		}
 		time.Sleep(10 * time.Second)
-	})
+	}, name)
 
 	encoded, err := json.Marshal(r)
 	require.NoError(t, err)

@@ -91,6 +91,9 @@ func Run(t testing.TB, cfg Config, test func(t testing.TB, c *Cluster)) {
 	if o.failed {
 		t.Fatal(timeline(o.report) + saveRecording(t, o.recording))
 	}
+	if o.unchecked != "" {
+		t.Fatal(o.unchecked)
+	}
 	if o.leaked != "" {
 		_, _ = io.WriteString(t.Output(), describeLeak(o.leaked))
 	}
@@ -120,6 +123,7 @@ type outcome struct {
 	observed        chaos.Observation
 	baseline        chaos.Baseline // meaningful for a run without faults
 	excuse          string         // why no application could have passed
+	unchecked       string         // why it cannot rule out a loss that the Config does not allow
 	zombie          string         // see clusterState
 }
 

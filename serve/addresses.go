@@ -28,9 +28,6 @@ var (
 // defaults.
 func (o *Options) completeAddresses() error {
 	o.IP = cmp.Or(o.IP, loopback)
-	if o.Advertise == "" && parseIP(o.IP) != nil {
-		o.ControlIP = cmp.Or(o.ControlIP, o.IP)
-	}
 	o.ControlIP = cmp.Or(o.ControlIP, loopback)
 	var problems []error
 	for _, address := range []string{o.IP, o.ControlIP} {

@@ -29,6 +29,30 @@ func TestAdvertisedAddresses(t *testing.T) {
 	require.ErrorContains(t, err, "cannot advertise port 65536")
 }
 
+func TestOnlyControlExposesFaults(t *testing.T) {
+	opt := Options{IP: "192.0.2.1"}
+	require.NoError(t, opt.completeAddresses())
+	require.Equal(t, loopback, opt.ControlIP)
+}
+
+func TestAProbeDoesNotStartTheClock(t *testing.T) {
+	virtual(t, Options{}, func(s *Server, connect func() *client) {
+		require.NoError(t, connect().c.Close())
+		c := connect()
+		time.Sleep(time.Minute)
+		state, err := s.State()
+		require.NoError(t, err)
+		require.Zero(t, state.Now)
+		require.False(t, s.Connected())
+
+		c.write(1)
+		state, err = s.State()
+		require.NoError(t, err)
+		require.Len(t, state.Clients, 1)
+		require.True(t, s.Connected())
+	})
+}
+
 func TestCertificateNamesTheAdvertisedHost(t *testing.T) {
 	certificate, err := NewCertificate("broker.test")
 	require.NoError(t, err)

@@ -1,6 +1,7 @@
 package serve
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -57,6 +58,29 @@ func (s *Server) Missing(r *result.Result) []result.Harm { return s.stage.notAll
 // Besides what is Missing, that can be messages that were lost after delivery or that an interrupted subscriber
 // missed, and clients that never returned.
 func (s *Server) Problems(r *result.Result) []result.Objection { return s.stage.problems(r) }
+
+// Unchecked says why the report cannot rule out a loss, unless Options.AllowLoss accepts one; else it is the zero Text.
+// Call it after Stop.
+func (s *Server) Unchecked() i18n.Text { return s.stage.unchecked }
+
+// describeUnconfirmed words Unchecked for some topics or queues.
+func (s *stage) describeUnconfirmed(streams []string) i18n.Text {
+	if len(streams) == 0 {
+		return i18n.Text{}
+	}
+
+	const most = 5 // an application can have a temporary queue for each request
+	var shown []string
+	names := cmp.Or(s.clientNames(), strings.NewReplacer())
+	for _, stream := range streams[:min(len(streams), most)] {
+		shown = append(shown, result.Plain(names.Replace(stream)))
+	}
+	if len(streams) > most {
+		shown = append(shown, "...")
+	}
+	return i18n.Textf("a loss cannot be ruled out in %s: a producer asks for no acknowledgements, and no server sees what its client drops in a fault",
+		i18n.Names(shown))
+}
 
 func (s *stage) problems(r *result.Result) []result.Objection {
 	rest := *r

@@ -50,8 +50,8 @@ type Options struct {
 	// Advertise and AdvertisedPort, if set, replace IP and Port in the addresses that clients are given.
 	Advertise      string
 	AdvertisedPort int
-	// ControlIP and ControlPort are where the control endpoint listens. The default is a free port of IP or, with
-	// Advertise, of 127.0.0.1. Token is what its requests must carry; the default is random.
+	// ControlIP and ControlPort are where the control endpoint listens. The default is a free port of 127.0.0.1,
+	// whatever IP is. Token is what its requests must carry; the default is random.
 	ControlIP   string
 	ControlPort int
 	Token       string

@@ -202,6 +202,9 @@ type Replay struct {
 // Problems is Server.Problems for the report of a replay.
 func (r *Replay) Problems() []result.Objection { return r.stage.problems(r.Report.Results[0]) }
 
+// Unchecked is Server.Unchecked for a replay.
+func (r *Replay) Unchecked() result.Text { return r.stage.unchecked }
+
 // Play replays a recorded session without its clients. The entries of set override the recorded settings, and those of allowLoss
 // are added to its Options.AllowLoss.
 func Play(path string, set, allowLoss []string, engine string, log func(string)) (out *Replay, err error) {

@@ -41,7 +41,7 @@ func (s *stage) judge() (*result.File, error) {
 	markLowerBounds(r, a.report)
 	addTotals(r, a.report)
 	nameMessages(r, a.report)
-	s.lossAllowed = a.report.MayLose
+	s.lossAllowed, s.unchecked = a.report.MayLose, s.describeUnconfirmed(a.report.Unconfirmed)
 	replaceStrings(reflect.ValueOf(r), withoutOptional.Replace)
 	if names := s.clientNames(); names != nil {
 		replaceStrings(reflect.ValueOf(r), names.Replace)

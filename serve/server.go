@@ -36,6 +36,7 @@ import (
 	"io"
 	"os"
 	"runtime"
+	"slices"
 	"sync"
 	"time"
 
@@ -71,7 +72,7 @@ type Server struct {
 	replies []func() // to commands, sent at the end of a step
 }
 
-// Start boots a cluster and opens its ports. Its clock does not advance until the first client connects.
+// Start boots a cluster and opens its ports. Its clock does not advance until the first request.
 func Start(opt Options) (*Server, error) {
 	h, err := opt.complete()
 	if err != nil {
@@ -190,15 +191,30 @@ func (s *Server) post(change func()) bool {
 func (s *Server) put(in input) bool { return s.post(func() { s.inputs = append(s.inputs, in) }) }
 
 // putQuietly is put for an input that does not begin the session.
-func (s *Server) putQuietly(in input) bool {
-	return s.post(func() {
-		if s.begun || len(s.inputs) > 0 {
-			s.inputs = append(s.inputs, in)
+func (s *Server) putQuietly(in input) bool { return s.post(func() { s.addQuietly(in) }) }
+
+// addQuietly is putQuietly for a caller that holds the lock.
+func (s *Server) addQuietly(in input) {
+	if s.hasBegun() {
+		s.inputs = append(s.inputs, in)
+	} else {
+		s.early = append(s.early, in)
+	}
+}
+
+// putClosed passes the end of a connection to the world. One that ends before the session begins was a probe, and leaves no trace.
+func (s *Server) putClosed(conn uint32) {
+	s.post(func() {
+		if s.hasBegun() {
+			s.inputs = append(s.inputs, input{kind: closed, conn: conn})
 		} else {
-			s.early = append(s.early, in)
+			s.early = slices.DeleteFunc(s.early, func(in input) bool { return in.conn == conn })
 		}
 	})
 }
+
+// hasBegun reports whether the clock runs, or is about to. The caller holds the lock.
+func (s *Server) hasBegun() bool { return s.begun || len(s.inputs) > 0 }
 
 // await waits for the loop to send a result.
 func (s *Server) await(result <-chan error) error {
@@ -239,8 +255,8 @@ func (s *Server) Usage() (out gateway.Usage, err error) {
 	return out, err
 }
 
-// Connected reports whether any client has opened a connection.
-func (s *Server) Connected() bool { return s.lastConn.Load() > 0 }
+// Connected reports whether any client has sent a request.
+func (s *Server) Connected() bool { return s.requested.Load() }
 
 // Order injects a fault and returns when it has started or, if it is due later, when it is scheduled. An operation
 // is awaited for at most one second. Order begins the session if no client has.
@@ -266,7 +282,7 @@ func (s *Server) Check(c Command) (err error) {
 	return err
 }
 
-// Schedule is Order without waiting and without beginning the session, so that times count from the first client. A
+// Schedule is Order without waiting and without beginning the session, so that times count from the first request. A
 // command that the cluster rejects is logged and makes the report invalid.
 func (s *Server) Schedule(c Command) error {
 	if err := c.check(); err != nil {

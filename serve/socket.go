@@ -126,11 +126,11 @@ func (l *listener) serve(c net.Conn, client string) {
 	}
 	p := &peer{s: s, c: c, in: bufio.NewReader(c), id: s.lastConn.Add(1)}
 	p.more.L = &p.mu
-	if !s.post(func() {
+	if !s.post(func() { // a health check connects too, so only a request begins the session
 		s.peers.Store(p.id, p)
-		s.inputs = append(s.inputs, input{kind: opened, conn: p.id, n: int64(l.number)})
+		s.addQuietly(input{kind: opened, conn: p.id, n: int64(l.number)})
 		if client != "" {
-			s.inputs = append(s.inputs, input{kind: named, conn: p.id, data: []byte(client)})
+			s.addQuietly(input{kind: named, conn: p.id, data: []byte(client)})
 		}
 	}) {
 		_ = c.Close()
@@ -174,6 +174,7 @@ func (p *peer) read() {
 		if !ok {
 			return
 		}
+		p.s.requested.Store(true)
 		p.s.put(input{kind: frame, conn: p.id, data: b})
 	}
 }
@@ -207,7 +208,7 @@ func (p *peer) gone() {
 	if _, here := p.s.peers.LoadAndDelete(p.id); here {
 		p.s.open.Add(-1)
 		p.end()
-		p.s.put(input{kind: closed, conn: p.id})
+		p.s.putClosed(p.id)
 	}
 }
 
@@ -285,7 +286,8 @@ func (p *peer) write() {
 
 // counters of sockets.
 type counters struct {
-	open     atomic.Int64
-	waiting  atomic.Int64
-	lastConn atomic.Uint32
+	open      atomic.Int64
+	waiting   atomic.Int64
+	lastConn  atomic.Uint32
+	requested atomic.Bool
 }

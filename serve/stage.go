@@ -98,6 +98,7 @@ type stage struct {
 
 	unread      map[string]int64 // see Server.Unread
 	lossAllowed []string         // partitions and queues; see Server.Missing
+	unchecked   i18n.Text        // see Server.Unchecked
 }
 
 // open makes the world and brings it to t = 0. again does once more what the clients do.

@@ -45,6 +45,7 @@ func TestMain(m *testing.M) {
 		"mqsim-worker":  silentWorker,
 		"mqsim-billing": billing,
 		"mqsim-forgets": forgetfulPublisher,
+		"mqsim-unacked": unconfirmedPublisher,
 		"mqsim-fake":    func() { os.Exit(run(fakeEngine{}, os.Args[1:], processIO())) },
 	})
 }

@@ -62,6 +62,7 @@ func (a *app) replay(path string, o *replayOptions) error {
 	}
 	p.Report.Session = path
 	session.Enforce(p.Report.Results[0], p.Problems(), o.allowed)
+	session.Invalidate(p.Report.Results[0], p.Unchecked())
 	if err := a.write(p.Report, to, o.look(a)); err != nil {
 		return err
 	}

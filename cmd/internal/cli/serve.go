@@ -62,7 +62,7 @@ func (a *app) serveCommand() *cobra.Command {
 		Use:   "serve [SCENARIO] [-- COMMAND ...]",
 		Short: a.say("run a simulated cluster for your own application, and inject faults"),
 		Long: a.long("serve opens a port for each server of a simulated cluster, for any Kafka, RocketMQ or RabbitMQ client. " +
-			"The clock starts when the first client connects, and the faults of a scenario or of --chaos count from " +
+			"The clock starts with the first request, and the faults of a scenario or of --chaos count from " +
 			"then. 'mqsim fault' injects faults by hand.\n\n" +
 			"Ctrl-C ends the session with a report on the application: what was acknowledged, lost or delivered twice," +
 			" how long it was stalled, and why. Any problem gives the exit code 1.\n\n" +

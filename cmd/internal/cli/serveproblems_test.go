@@ -45,3 +45,20 @@ func forgetfulPublisher() {
 	}
 	check(nil, conn.Close())
 }
+
+// unconfirmedPublisher is an application for the scripts. It publishes without confirms for a second, ignores errors, and exits with 0.
+func unconfirmedPublisher() {
+	conn, err := amqp.Dial(os.Getenv("AMQP_URL"))
+	if err != nil {
+		log.Fatal(err)
+	}
+	ch, err := conn.Channel()
+	if err != nil {
+		log.Fatal(err)
+	}
+	for range 10 {
+		_ = ch.Publish("amq.topic", "order", false, false, amqp.Publishing{})
+		time.Sleep(100 * time.Millisecond)
+	}
+	_ = conn.Close()
+}

@@ -38,3 +38,13 @@ func describeLoss(s *serve.Server, r *result.Result) i18n.Text {
 	}
 	return i18n.Text{}
 }
+
+// checkAcknowledged returns an error if the report of a server cannot rule out a loss.
+func checkAcknowledged(servers []*serve.Server) error {
+	for _, s := range servers {
+		if unchecked := s.Unchecked(); !unchecked.IsZero() {
+			return exit.Errorf(exit.Invalid, "%s", adviseAcknowledgements(unchecked))
+		}
+	}
+	return nil
+}

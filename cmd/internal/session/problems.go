@@ -53,3 +53,15 @@ func spellAllowance(kind result.ObjectionKind) string {
 	}
 	return "--allow-problem " + string(kind)
 }
+
+// Invalidate makes a session's result INVALID if it would pass although a loss cannot be ruled out. unchecked is serve.Server.Unchecked.
+func Invalidate(r *result.Result, unchecked i18n.Text) {
+	if !unchecked.IsZero() && r.Verdict != result.Fail {
+		r.Verdict = result.Invalid
+		r.SetInvalid(append(r.InvalidTexts(), adviseAcknowledgements(unchecked))...)
+	}
+}
+
+func adviseAcknowledgements(unchecked i18n.Text) i18n.Text {
+	return i18n.Textf("%s; turn on acks or publisher confirms, or pass --allow-loss NAME", unchecked)
+}

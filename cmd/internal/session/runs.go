@@ -36,6 +36,7 @@ type chaosRun struct {
 	observed chaos.Observation
 	warnings []i18n.Text // what keeps it from being all clear
 
+	unchecked    bool // it is skipped because it cannot rule out a loss
 	workerOutput string
 }
 
@@ -71,7 +72,7 @@ func runMany(ctx context.Context, o *Options, ca string) error {
 		return calm.failure
 	case failed > 0:
 		return &exit.Error{Code: exit.Fail}
-	case passed == 0:
+	case passed == 0 || slices.ContainsFunc(c.runs, func(r *chaosRun) bool { return r.unchecked }):
 		return &exit.Error{Code: exit.Invalid}
 	}
 	return nil
@@ -200,6 +201,8 @@ func (r *chaosRun) decide(server *serve.Server, f *result.File, baseline chaos.B
 		if !r.skipped.IsZero() {
 			r.failure = nil
 		}
+	case !server.Unchecked().IsZero():
+		r.skipped, r.unchecked = adviseAcknowledgements(server.Unchecked()), true
 	case len(outlasted) > 0:
 		r.skipped = i18n.Textf("%s; the command may have stopped waiting too early", outlasted[0].Text)
 	case r.observed.Started == 0:

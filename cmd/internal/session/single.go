@@ -99,7 +99,7 @@ func (s *single) conclude(failure error) error {
 
 	if s.fixture != nil {
 		unused := CheckFixture(s.o.Stdout, s.o.Lang, f, s.servers, s.o.Printer.Note)
-		return s.fixture.report(f, cmp.Or(commandOutcome(f, s.servers, true), unused, s.faults.checkInjected(f)))
+		return s.fixture.report(f, cmp.Or(commandOutcome(f, s.servers, true), unused, s.faults.checkInjected(f), checkAcknowledged(s.servers)))
 	}
 	if len(s.o.Command) == 0 {
 		return exit.ForResults(f)
@@ -124,6 +124,7 @@ func (s *single) stopAndReport() (*result.File, error) {
 	if s.fixture == nil { // a test may end before its clients have finished, so a fixture only warns of the rest
 		for i, server := range s.servers {
 			Enforce(f.Results[i], server.Problems(f.Results[i]), s.o.AllowedProblems)
+			Invalidate(f.Results[i], server.Unchecked())
 		}
 	}
 	return f, errors.Join(s.o.Printer.Report(f), saving)

@@ -89,6 +89,8 @@ type Report struct {
 	UnseenFailures, UnseenWaits bool
 	// UnseenLosses says that such a send may have passed for a success, because its producer asks for no acknowledgement.
 	UnseenLosses bool
+	// Unconfirmed names the topics and queues of such producers, except those in which the application accepts losses.
+	Unconfirmed []string
 	// Unread counts, for every consumer group and consumed queue, the messages that it had yet to read in the end, even
 	// if it had left on purpose. It also has the topics and queues that hold messages and never had a consumer.
 	Unread map[string]int64
@@ -142,7 +144,7 @@ func (s *Session) Evaluate() *Report {
 
 	// What interruptions have cost follows from those facts, and claims from both.
 	r.UnseenFailures = s.faulted()
-	r.UnseenLosses = s.faulted() && slices.ContainsFunc(r.ended, func(id sim.MsgID) bool { return s.Message(id).Unconfirmed })
+	r.findUnconfirmed()
 	r.findWriteStalls()
 	r.findMisses()
 	r.findAbsences()

@@ -207,3 +207,20 @@ func (r *Report) findSuccessor(producer int) (first *Message) {
 	}
 	return first
 }
+
+// findUnconfirmed sets UnseenLosses and Unconfirmed. A fault cannot make a producer drop messages after it has left.
+func (r *Report) findUnconfirmed() {
+	seen := make([]bool, len(r.s.Streams))
+	for _, id := range r.ended {
+		m := r.s.Message(id)
+		metFault := r.s.faulted() && r.s.Producers[id.Producer()].Left >= r.s.FirstFault
+		if !m.Unconfirmed || !metFault || seen[m.Stream] {
+			continue
+		}
+
+		r.UnseenLosses, seen[m.Stream] = true, true
+		if !r.s.Replies[m.Stream] && !r.s.mayLose(int(m.Stream)) {
+			r.Unconfirmed = append(r.Unconfirmed, r.s.Streams[m.Stream].Name)
+		}
+	}
+}
