@@ -43,6 +43,8 @@ type Options struct {
 	Gate *Gate
 	// Seeds is the number of seeds for every failure of the present cluster; 0 to repeat only those that need it.
 	Seeds int
+	// SeeksLoss repeats the failures in which a loss is possible with other seeds, until one of them loses a message.
+	SeeksLoss bool
 	// Brief leaves out what neither a brief table nor brief Markdown shows: Cluster.Shorter and Cluster.Record.
 	Brief bool
 	// Extent is for mqsim compare, which needs less than a reader. The zero value is the whole audit.

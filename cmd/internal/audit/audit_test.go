@@ -403,7 +403,7 @@ func TestFindingsFromTheFiles(t *testing.T) {
 	report := reportOf(&auditrecord.Cluster{Findings: tight.latentFaults()})
 	require.Equal(t, auditrecord.High, severityOf(&report.Clusters[0].Findings[0]), "not critical: the storage may not enforce the size")
 	require.Len(t, report.Failures(&Gate{Outage: 1}, "en"), 1)
-	require.Empty(t, report.Failures(&Gate{Loss: true}, "en"))
+	require.Empty(t, report.Failures(&Gate{}, "en"))
 	require.Empty(t, ids(read(t, importer.Options{}, fmt.Sprintf(small, "5Gi"))))
 }
 

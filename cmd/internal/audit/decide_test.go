@@ -61,7 +61,7 @@ func TestVerdictGivesAnAllClearOnlyWithoutFindingsAndDoubts(t *testing.T) {
 func TestVerdictOfAGateIsReadFromItsWords(t *testing.T) {
 	g, err := ParseGate("findings,loss, outage=1ns,uncertain")
 	require.NoError(t, err)
-	require.Equal(t, &Gate{Findings: true, Loss: true, Outage: 1, Uncertain: true}, g)
+	require.Equal(t, &Gate{Findings: true, Outage: 1, Uncertain: true}, g)
 	g, err = ParseGate(NoGate)
 	require.NoError(t, err)
 	require.Nil(t, g)
@@ -77,7 +77,7 @@ func TestVerdictOfAGateIsReadFromItsWords(t *testing.T) {
 
 func TestVerdictOfEachGate(t *testing.T) {
 	limit := result.Int(30)
-	gates := []*Gate{{Findings: true}, {Loss: true}, {Outage: limit}, {Uncertain: true}}
+	gates := []*Gate{{Findings: true}, {}, {Outage: limit}, {Uncertain: true}}
 	finding := func(f auditrecord.Finding) auditrecord.Cluster {
 		return auditrecord.Cluster{Findings: []auditrecord.Finding{f}}
 	}

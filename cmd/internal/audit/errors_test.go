@@ -23,6 +23,6 @@ func TestErrorsAreNamedInEveryFormat(t *testing.T) {
 		require.Contains(t, rendered(t, r, "html", "en"), "&lt;b&gt;</code>")
 		require.Contains(t, rendered(t, r, "junit", "en"), `errors="1"`)
 		require.False(t, r.sarif("en").Runs[0].Invocations[0].ExecutionSuccessful)
-		require.Contains(t, r.Failures(&Gate{Loss: true}, "en")[0], "index out of range")
+		require.Contains(t, r.Failures(&Gate{}, "en")[0], "index out of range")
 	}
 }

@@ -14,9 +14,7 @@ import (
 type Gate struct {
 	// Findings says that a finding of any severity fails, as it does in JUnit.
 	Findings bool
-	// Loss says that the failures are repeated with other seeds in search of a loss.
-	Loss   bool
-	Outage result.Number // the longest downtime that passes, in seconds; 0 if any does
+	Outage   result.Number // the longest downtime that passes, in seconds; 0 if any does
 	// Uncertain says that a probable fault fails, and so does configuration that was not read or rests on an assumption.
 	Uncertain bool
 }
@@ -39,8 +37,7 @@ func ParseGate(text string) (*Gate, error) {
 		switch {
 		case name == DefaultGate && !timed:
 			g.Findings = true
-		case name == "loss" && !timed:
-			g.Loss = true
+		case name == "loss" && !timed: // a loss is critical, so it fails every gate
 		case name == "uncertain" && !timed:
 			g.Uncertain = true
 		case name == "outage" && timed:

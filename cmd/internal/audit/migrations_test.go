@@ -167,7 +167,7 @@ func TestAGateOnLossDoesNotRestOnOneSeed(t *testing.T) {
 	testflag.Long(t)
 	for version, loses := range map[string]bool{"4.5": true, "5.3": false} {
 		p := only(readAdviceCase(t, "sync-flush/*", version), "loses-power")
-		p.opt.Gate = &Gate{Loss: true}
+		p.opt.SeeksLoss = true
 		c := audited(t, p, 0)
 		require.Equal(t, loses, fails(t, c, "loss"), version)
 		require.Contains(t, printInOneLine(t, c, false), "10 seeds", version)

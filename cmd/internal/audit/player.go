@@ -52,8 +52,8 @@ func (pl *player) play(ctx context.Context, p *plan, failures ...*failure) ([]ou
 		return nil, err
 	}
 
-	// A gate on loss needs other seeds only as long as it would pass.
-	seeksLoss := p.opt.Gate != nil && p.opt.Gate.Loss
+	// One loss fails the audit, so the search needs other seeds only until it has found one.
+	seeksLoss := p.opt.SeeksLoss
 	for i, t := range trials {
 		seeksLoss = seeksLoss && !t.failure.loses(&firsts[i])
 	}

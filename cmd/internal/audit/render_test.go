@@ -181,7 +181,7 @@ func cleanSample() *Report {
 func TestUnplayedEventIsNoAllClear(t *testing.T) {
 	r := cleanSample()
 	require.Contains(t, rendered(t, r, "table", "en"), "Nothing found")
-	require.Empty(t, r.Failures(&Gate{Loss: true}, "en"))
+	require.Empty(t, r.Failures(&Gate{}, "en"))
 
 	r.Clusters[0].Events[0].Unplayed = i18n.Raw("the run was invalid")
 	for _, format := range Formats {

@@ -4,6 +4,8 @@ import (
 	"context"
 	"slices"
 
+	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 )
@@ -32,8 +34,40 @@ func (t trial) exceedsGate(o *outcome) bool {
 	return larger(findLongest(o.downtime), o.worst(writes, unready)).Cmp(t.plan.opt.Gate.Outage) > 0
 }
 
-// gateSeeds is the number of seeds on which a gate on loss rests.
-const gateSeeds = 10
+// lossSeeds is the number of seeds with which a possible loss is sought.
+const lossSeeds = 10
+
+// rulesOutLoss reports whether the design of the cluster keeps every acknowledged message in a failure, whatever its timing.
+func (p *plan) rulesOutLoss(f *failure) bool {
+	hasLimits := p.brokersHaveLimit() || slices.ContainsFunc(p.kinds, func(k kind) bool { return len(p.listReachable(&k)) > 0 })
+	destroysData := slices.ContainsFunc(f.faults, func(x fault) bool { return faults.KindOf(x.action).CutsPower || x.action == "disk-full" })
+	hitsOneBroker := len(p.brokers())-len(p.survivors(f)) <= 1 && !f.lagging
+	switch {
+	case hasLimits || p.unconfirmed():
+		return false
+	case p.Model == rocketmq: // no slave takes over, and the page cache outlives the process
+		return !p.promotes() && !destroysData && !p.anyBrokerHas("transientStorePoolEnable")
+	case p.Model == kafka:
+		// Before KIP-903, a broker that returns with less data can still count as in sync.
+		return hitsOneBroker && p.electsOnlyCompleteReplicas() && (!destroysData || !p.set.Quirk("stale-alter-partition"))
+	}
+	// A member of a quorum queue that returns with an empty disk has forgotten its votes.
+	return hitsOneBroker && !f.losesDisk() && !slices.ContainsFunc(p.kinds, func(k kind) bool { return k.queueType() != "quorum" || p.countMembers(&k) < 3 })
+}
+
+// electsOnlyCompleteReplicas reports whether Kafka acknowledges what two brokers have, and elects no other. 2.1 closed the gaps of KIP-101.
+func (p *plan) electsOnlyCompleteReplicas() bool {
+	isWeak := func(k kind) bool {
+		set := p.resolved(&k, models.Topic)
+		return min(set.Int(models.Topic, minISR), int64(p.replicasOf(&k))) < 2 || set.Bool(models.Topic, uncleanElection)
+	}
+	brokersAreAlike := len(p.victims) == 1
+	return brokersAreAlike && p.set.AtLeast("2.1") && !p.electsLaggingReplicas() && !slices.ContainsFunc(p.kinds, isWeak)
+}
+
+func (p *plan) anyBrokerHas(flag string) bool {
+	return slices.ContainsFunc(p.brokers(), func(host string) bool { return p.set.ForHost(host).Bool(models.Broker, flag) })
+}
 
 // course is a failure with one of its timings.
 type course struct {
@@ -49,6 +83,7 @@ func (f *failure) loses(o *outcome) bool { return !f.inherent && o.worst(lost, s
 // If they have shown no further outage, they are not repeated for a fix that leaves the trial's trace as it was. Such a fix
 // is assumed to change nothing with the other seeds either.
 func (t trial) countOtherSeeds(first *outcome, seeksLoss bool) int {
+	seeksLoss = seeksLoss && !t.plan.rulesOutLoss(t.failure)
 	switch f := t.failure; {
 	case !first.unplayed.IsZero() || f.inherent:
 	case f.id == briefFreezeID: // whether the leader resumes just after the failover depends on the phases of timers
@@ -56,7 +91,7 @@ func (t trial) countOtherSeeds(first *outcome, seeksLoss bool) int {
 	case t.plan.opt.Seeds > 0:
 		return t.plan.opt.Seeds - 1
 	case f.id != healthyID && !f.loses(first) && (seeksLoss || t.plan.unsteady[course{f.id, f.timing}]):
-		return gateSeeds - 1
+		return lossSeeds - 1
 	case f.timing == usual && (t.couldFailGate(first) || (f.dependsOnSeed(first) && !t.plan.typicalTraces[first.runs[0].TraceHash])):
 		return runner.AffordableSeeds
 	}

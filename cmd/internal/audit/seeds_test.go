@@ -1,6 +1,8 @@
 package audit
 
 import (
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -63,5 +65,31 @@ func TestOtherSeedsAreRepeatedOnlyForAFixThatChangesTheTrace(t *testing.T) {
 		_, err := pl.play(t.Context(), fixed, fixed.like(&failure{id: rollingID}))
 		require.NoError(t, err)
 		require.Len(t, pl.others, c.repetitions, c.change)
+	}
+}
+
+func TestOtherSeedsGoOnlyToFailuresThatCanLoseMessages(t *testing.T) {
+	const safe = kraft + "default.replication.factor=3\nmin.insync.replicas=2\n"
+	const quorum = "definitions.json\n" + `{"queues": [{"name": "q", "durable": true, "arguments": {"x-queue-type": "quorum"}}]}`
+	kafkaAt := func(version, file string) *plan { return read(t, importer.Options{Nodes: 3, Version: version}, file) }
+	for name, c := range map[string]struct {
+		plan       *plan
+		safe, open string // IDs of failures
+	}{
+		"safe Kafka":       {kafkaAt("3.9", safe), "dies freezes loses-power disk-lost rolling", laggingID},
+		"before KIP-903":   {kafkaAt("3.4", safe), "dies", "loses-power disk-lost"},
+		"a lone leader":    {kafkaAt("3.9", kraft+"default.replication.factor=3\n"), "", "dies"},
+		"unclean":          {kafkaAt("3.9", safe+uncleanElection+"=true\n"), "", "dies"},
+		"short retention":  {kafkaAt("3.9", safe+"log.retention.ms=60000\n"), "", "dies"},
+		"fixed roles":      {read(t, importer.Options{}, rocketGroups("")...), "dies freezes", "loses-power disk-lost"},
+		"an off-heap pool": {read(t, importer.Options{}, rocketGroups("transientStorePoolEnable=true\n")...), "", "dies"},
+		"quorum queues":    {read(t, importer.Options{Nodes: 3, Version: "4.2"}, quorum), "dies loses-power", "disk-lost"},
+		"classic queues":   {read(t, importer.Options{Nodes: 3, Version: "4.2"}, strings.Replace(quorum, "quorum", "classic", 1)), "", "dies"},
+	} {
+		for id := range strings.FieldsSeq(c.safe + " " + c.open) {
+			f := c.plan.like(&failure{id: id})
+			require.NotZero(t, f.seconds, "%s has no failure %s", name, id)
+			require.Equal(t, slices.Contains(strings.Fields(c.safe), id), c.plan.rulesOutLoss(f), "%s: %s", name, id)
+		}
 	}
 }

@@ -48,7 +48,7 @@ func (a *app) auditCommand() *cobra.Command {
 			"acknowledged messages and which cause an outage that lasts more than a minute or until the failure is repaired. Each finding " +
 			"names the setting in your files and a fix that helped in simulations, or else the goal of a migration.\n\n" +
 			"Every finding fails the audit. With --fail-on loss, outage=30s or uncertain, a high or medium finding fails only if it is " +
-			"of that kind, or if the cluster stays damaged; a critical one always does. loss also repeats the failures with ten seeds. " +
+			"of that kind, or if the cluster stays damaged; a critical one always does. " +
 			"uncertain fails on probable faults, and on configuration that was not read or is listed as uncertain. " +
 			"--fail-on none only reports.\n\n" +
 			"Exit codes: 0 if the audit passes; 1 if it fails, if a failure could not be simulated, or if something exceeds a limit of " +
@@ -153,7 +153,7 @@ func (a *app) audit(ctx context.Context, args []string, o *auditOptions) error {
 	}
 
 	opt := o.forAudit()
-	opt.Gate, opt.Open = gate, reading.Open
+	opt.Gate, opt.Open, opt.SeeksLoss = gate, reading.Open, true
 	opt.Brief = !o.verbose && allIn(sinks, "table", "markdown")
 	if slices.ContainsFunc(sinks, func(s sink) bool { return s.format == "sarif" }) {
 		opt.Anchor = cmp.Or(o.anchor, audit.FindAnchor(args, found.Clusters, reading.Open))

@@ -52,7 +52,7 @@ func TestBugInOneDeploymentLeavesTheOthersAudited(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, found.Clusters, 2)
 
-	err = a.auditDeployments(&faultyContext{Context: t.Context()}, found, audit.Options{Gate: &audit.Gate{Loss: true}}, []sink{{format: "json"}}, o)
+	err = a.auditDeployments(&faultyContext{Context: t.Context()}, found, audit.Options{Gate: &audit.Gate{}}, []sink{{format: "json"}}, o)
 	require.Equal(t, codeInvalid, exit.Code(err))
 	require.ErrorContains(t, err, "a planted bug")
 	var r auditrecord.Report
