@@ -14,7 +14,7 @@ import "cmp"
 const Schema = "mqsim.result/v1"
 
 // Version is the version of mqsim: results are only comparable byte for byte between equal versions.
-const Version = "0.8.0"
+const Version = "0.9.0"
 
 // MaxEvents is how many events a result lists; the rest is counted in EventsOmitted.
 const MaxEvents = 2000
