@@ -46,7 +46,7 @@ func TestBottleneckAgreesWithWhy(t *testing.T) {
 		return &result.Result{Incidents: []result.Incident{{Reasons: []result.Reason{{Rule: rule, Because: because}}}}}
 	}
 	en := languageOf("en")
-	require.Equal(t, "nothing saturated", en.bottleneckText(waited("common.busy-links", "")))
+	require.Equal(t, "no server saturated", en.bottleneckText(waited("common.busy-links", "")))
 	require.Equal(t, "messages in flight", en.bottleneckText(&result.Result{Metrics: result.Metrics{"offered_rate": result.Never}}))
 	require.Equal(t, "saturated only at times", en.bottleneckText(waited("common.interface-saturated", "")))
 	require.Equal(t, "saturated only at times", en.bottleneckText(waited("kafka.all-followers", "common.disk-saturated")))

@@ -16,7 +16,7 @@ const (
 	labelOffered     i18n.Msg = "offered"
 	labelAchieved    i18n.Msg = "achieved"
 	labelLimit       i18n.Msg = "bottleneck"
-	labelUnsaturated i18n.Msg = "nothing saturated"
+	labelUnsaturated i18n.Msg = "no server saturated"
 	labelInFlight    i18n.Msg = "messages in flight"
 	labelBeforeFault i18n.Msg = "before\nfault"
 	labelDuringFault i18n.Msg = "during\nfault"

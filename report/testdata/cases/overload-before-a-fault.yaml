@@ -14,4 +14,4 @@ x-must:
   - {fix: failed_sends, setting: producer.batch.size=262144}
 x-must-not:
   - {rule: kafka.buffer-full}
-  - {text: "nothing saturated"}
+  - {text: "no server saturated"}
