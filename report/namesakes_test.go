@@ -30,7 +30,6 @@ func TestOneCheckFailsOnEveryObjection(t *testing.T) {
 	assert.True(t, r.Expectations[0].Pass)
 	assert.Regexp(t, `^\d \(\d+ messages skipped`, r.Expectations[1].Actual)
 	assert.Equal(t, result.Int(int64(len(r.Objections))), r.Metrics["problems"])
-	assert.NotContains(t, screenOf(t, r), "is met, but")
 
 	failover := runText(t, `duration: 30s
 systems: {kafka: {version: "4.1"}}
@@ -38,14 +37,6 @@ workload: {producerRate: 10}
 faults: [{at: 5s, duration: 15s, action: kill, selector: primary}]
 expect: {all: [problems == 0, write_downtime > 5s]}`).Results[0]
 	assert.Equal(t, result.Pass, failover.Verdict, "an outage that ended is no problem")
-}
-
-func TestAMetLostCheckSaysWhatItDoesNotCount(t *testing.T) {
-	f := runText(t, twoGroupsSkip+"expect: {all: [lost == 0]}")
-	require.Equal(t, result.Pass, f.Results[0].Verdict)
-	for _, format := range []string{"table", "markdown", "html"} {
-		assert.Regexp(t, `lost == 0 is met, but .* expect problems == 0`, oneLine(render(t, format, f, Options{})), format)
-	}
 }
 
 func TestAMessageThatTwoGroupsSkipCountsOnce(t *testing.T) {

@@ -160,10 +160,11 @@ func TestFailuresOfOtherSeedsCount(t *testing.T) {
 	runs[2] = result.SeedRun{Seed: 4, Verdict: result.Invalid}
 	for _, format := range []string{"table", "markdown", "html"} {
 		text := oneLine(render(t, format, &result.File{Results: []*result.Result{r}}, Options{}))
-		for _, want := range []string{"was 12s with seed 2, fails with 1 of 3 seeds", "10s, seed: 1}", "VIOLATION with 1 of 3 seeds (--seed 3)",
+		for _, want := range []string{"was 12s with seed 2, fails with 1 of 3 seeds", "VIOLATION with 1 of 3 seeds (--seed 3)",
 			"INVALID with 1 of 4 seeds (--seed 4)", "mqsim run s --seed 2"} {
 			require.Contains(t, text, want, format)
 		}
+		require.NotContains(t, text, "seed: 1}", "a check that is limited to one seed would hide the failure")
 	}
 	require.Contains(t, screenOf(t, r), "0 met, 2 FAILED")
 	require.Contains(t, screenOf(t, r), "writes 9–12 s", "an invalid run has no figures")
