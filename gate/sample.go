@@ -31,13 +31,15 @@ func sampleOf(results []*result.Result) sample {
 	return s
 }
 
-// ownRun returns the run of a result's own seed.
-func ownRun(r *result.Result) result.SeedRun {
+// ownRun returns the run of a result's own seed, as a comparison sees it.
+func ownRun(r *result.Result) result.SeedRun { return withoutImplied(asSeedRun(r)) }
+
+func asSeedRun(r *result.Result) result.SeedRun {
 	failed := slices.DeleteFunc(slices.Clone(r.Expectations), func(e result.Expectation) bool { return e.Pass })
-	return withoutImplied(result.SeedRun{Seed: r.Seed, Verdict: r.Verdict, Metrics: r.Metrics, Objections: r.Objections, Failed: failed})
+	return result.SeedRun{Seed: r.Seed, Verdict: r.Verdict, Metrics: r.Metrics, Objections: r.Objections, Failed: failed}
 }
 
-// withoutImplied takes back the check that a scenario without expectations got. Such a scenario is judged only by what has changed.
+// withoutImplied takes back the check on problems that a command has added. A comparison fails only on those that are new.
 func withoutImplied(run result.SeedRun) result.SeedRun {
 	written := slices.DeleteFunc(slices.Clone(run.Failed), func(e result.Expectation) bool { return e.Implied })
 	failsOnlyImplied := len(written) == 0 && len(run.Failed) > 0

@@ -82,7 +82,7 @@ func (v *verdictChange) addReason(text i18n.Text) i18n.Text {
 func (c *Comparison) RequirePass(now *result.File) {
 	c.equalRuns = len(now.Results) - c.Runs - len(c.Added)
 	for _, r := range now.Results {
-		runs := append([]result.SeedRun{ownRun(r)}, sampleOf([]*result.Result{r}).runs...) // its own seed has the reasons, so it comes first
+		runs := append([]result.SeedRun{asSeedRun(r)}, r.OtherRuns()...) // its own seed has the reasons, so it comes first
 		worst := slices.MaxFunc(runs, func(a, b result.SeedRun) int { return cmp.Compare(severity[a.Verdict], severity[b.Verdict]) })
 		if len(r.Broken) > 0 {
 			worst.Verdict = result.Invalid

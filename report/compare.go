@@ -13,7 +13,7 @@ import (
 // remarks are what a reader has to know beside the table: how the systems rank over several seeds, the objections
 // that have no column, and what was not delivered.
 func (t *table) remarks() []string {
-	all := slices.Concat([]string{t.ranking()}, t.bySystem(t.remarkOnObjections), t.bySystem(t.remarkOnLostCheck), t.withheld())
+	all := slices.Concat([]string{t.ranking()}, t.bySystem(t.remarkOnObjections), t.withheld())
 	return slices.DeleteFunc(all, func(s string) bool { return s == "" })
 }
 

@@ -1,7 +1,6 @@
 package report
 
 import (
-	"fmt"
 	"regexp"
 	"slices"
 	"strconv"
@@ -196,30 +195,22 @@ func (l language) explain(c *check) (lines []string) {
 	return lines
 }
 
-// wordOptOut says how a scenario can expect what has failed a check. The text is zero unless the check is implied, or the first seed meets it.
+// wordOptOut says how a scenario can allow the problems that have failed a check. The text is zero for any other check.
 func (c *check) wordOptOut() i18n.Text {
-	if len(c.failed) == 0 {
+	isOfSession := c.Implied && !c.Because.IsZero() // its reason names the flags
+	if len(c.failed) == 0 || c.Check != impact.NoProblems || isOfSession {
 		return i18n.Text{}
 	}
 
-	first := c.owner.everySeed[0].Seed
-	onFirstSeed := func(check string) string { return fmt.Sprintf("{check: %s, seed: %d}", check, first) }
-	meetsFirst := c.failed[0] != first
-	isOfScenario := c.Implied && c.Because.IsZero() // that of a served session has its own reason
-	if !isOfScenario {
-		if meetsFirst && !isRoutine(c.Expectation) {
-			return i18n.Textf("if the scenario demonstrates a race, limit the check to one seed: %s", unbroken(onFirstSeed(c.Check)))
-		}
-		return i18n.Text{}
+	var kinds []result.ObjectionKind
+	for _, r := range c.owner.everySeed {
+		kinds = append(kinds, impact.ListKinds(r)...)
 	}
-
-	name, variant := result.SplitVariant(c.system)
-	expected := impact.Metric + " > 0"
-	if variant != "" || len(c.failed) < len(c.owner.everySeed) { // not every run of that name has a problem
-		expected = "acked > 0"
+	line := unbroken(impact.SpellAllowance(c.system, kinds))
+	if c.Implied {
+		return i18n.Textf("any problem fails a run; if this is intended, add to the scenario or case: %s", line)
 	}
-	return i18n.Textf("a system without expectations fails on any problem; to allow a loss or another problem, add to its scenario or case: %s",
-		unbroken("expect: {"+name+": ["+expected+"]}"))
+	return i18n.Textf("if this is intended, remove the check, and add to the scenario or case: %s", line)
 }
 
 const allSystems i18n.Msg = "all %d systems"

@@ -54,24 +54,3 @@ func (t *table) explainValue(c *check) string {
 	}
 	return c.actual
 }
-
-// remarkOnLostCheck says that a met `lost == 0` has not seen the messages that were skipped or erased.
-func (t *table) remarkOnLostCheck(y *system) []string {
-	shown := shownRun(y)
-	if shown == nil || t.s.expects(impact.Metric) {
-		return nil
-	}
-
-	i := slices.IndexFunc(shown.Expectations, func(e result.Expectation) bool {
-		return e.Pass && slices.Contains([]string{"lost==0", "lost<=0", "lost<1"}, strings.Join(strings.Fields(e.Check), ""))
-	})
-	hasUnseen := func(r *result.Result) bool {
-		return impact.Count(r, result.HarmSkipped)+impact.Count(r, result.HarmDiscarded) > 0
-	}
-	if i < 0 || !slices.ContainsFunc(y.everySeed, hasUnseen) {
-		return nil
-	}
-
-	return []string{t.say("%s is met, but it counts neither skipped messages nor those lost after delivery. To fail on those too, expect %s",
-		unbroken(shown.Expectations[i].Check), unbroken(impact.Metric+" == 0"))}
-}

@@ -186,6 +186,8 @@ type Result struct {
 	Exits []Exit `json:"exits,omitempty"`
 	// UnflushedAcks names the brokers that acknowledged messages although their last fsync had failed.
 	UnflushedAcks []string `json:"unflushed_acks,omitempty"`
+	// FailedWithoutFault counts the sends that had failed before any fault or operation began.
+	FailedWithoutFault int64 `json:"failed_without_fault,omitempty"`
 	// Missed lists what its interrupted subscribers will never receive.
 	Missed []Miss `json:"missed,omitempty"`
 	// LowerBounds names the metrics of a served session that leave out what no server could see.
@@ -403,7 +405,7 @@ type Expectation struct {
 	Because Text `json:"because,omitzero"`
 	// ActualZH is Actual in Chinese, where that is more than a value.
 	ActualZH string `json:"actual_zh,omitempty"`
-	// Implied marks the check `problems == 0` that a command adds where the user has written none. A comparison ignores it.
+	// Implied marks the check `problems == 0` that a command adds. It counts the problems that are not allowed. A comparison ignores it.
 	Implied bool `json:"implied,omitempty"`
 }
 

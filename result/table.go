@@ -63,7 +63,8 @@ var table = []definition{
 			"system is expected to have none."},
 	{"problems", UnitCount, less, "",
 		"The number of problems: each kind of message that was lost, lost after delivery, expired, skipped, corrupted or unread, " +
-			"downtime that did not end, and a cluster that did not recover. Downtime that ended and duplicates do not count."},
+			"sends that failed without a fault, downtime that did not end, and a cluster that did not recover. " +
+			"Downtime that ended and duplicates do not count."},
 	{"failed_sends", UnitCount, less, "",
 		"Messages that were due to be sent but never acknowledged: rejected + unknown + not_attempted."},
 	{"weak_acks", UnitCount, less, "",

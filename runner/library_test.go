@@ -53,7 +53,9 @@ func libraryRun(t *testing.T, name string) *result.File {
 	t.Helper()
 	f, known := libraryRuns.Load(name)
 	if !known {
-		f = run(t, Options{Scenarios: []*scenarios.Scenario{load(t, name)}})
+		sc := load(t, name)
+		sc.ImplyChecks() // as `mqsim run` does
+		f = run(t, Options{Scenarios: []*scenarios.Scenario{sc}})
 		libraryRuns.Store(name, f)
 	}
 	return f.(*result.File)

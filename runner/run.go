@@ -357,7 +357,7 @@ func check(jobs []job, done []*judged) {
 			ofOtherSeed := e.Seed != nil && *e.Seed != j.seed
 			return ofOtherSeed || missing[e.Left.System] || (e.Right != nil && missing[e.Right.System])
 		})
-		done[i].judge.Check(done[i].res, list, func(system string) *checker.Judgement { return bySystem[system] })
+		done[i].judge.Check(done[i].res, list, j.sys.Allowance, func(system string) *checker.Judgement { return bySystem[system] })
 	}
 	for _, d := range done {
 		if d != nil {

@@ -12,6 +12,7 @@ import (
 // has one at most.
 var synonyms = [][2]string{
 	{"action", "type kind fault"},
+	{"allowProblems", "allow allowed ignore tolerate"},
 	{"at", "time start after begin"},
 	{"bandwidth", "speed throughput"},
 	{"brokers", "nodes servers size"},

@@ -4,6 +4,8 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/internal/checker"
+	"github.com/mqsim/mqsim/internal/checker/impact"
+	"github.com/mqsim/mqsim/result"
 )
 
 // This file keeps a scenario from passing because of what its file leaves out. The commands that judge a user's file ask for that.
@@ -14,15 +16,35 @@ func (s *Scenario) HasChecks() bool {
 	return slices.ContainsFunc(s.Systems, func(sys *System) bool { return len(sys.Expect) > 0 })
 }
 
-// ImplyChecks gives the check `problems == 0` to each system that has none. One that names another seed than the scenario's may never
-// run, so it does not count.
+// ImplyChecks makes each system fail on any problem that the file does not allow.
 func (s *Scenario) ImplyChecks() {
-	runs := func(e checker.Expectation) bool { return e.Seed == nil || *e.Seed == s.Seed }
 	for _, sys := range s.Systems {
-		if !slices.ContainsFunc(sys.Expect, runs) {
-			sys.Expect = append(sys.Expect, checker.NoProblems())
+		sys.Allowance = &checker.Allowance{Kinds: slices.Concat(s.allowed["all"], s.allowed[sys.Name])}
+		for _, e := range sys.Expect {
+			mayNeverRun := e.Seed != nil && *e.Seed != s.Seed
+			if e.DemandsHarm() && !mayNeverRun {
+				sys.Allowance.Demands = append(sys.Allowance.Demands, e)
+			}
 		}
 	}
+}
+
+// readAllowedProblems reads the kinds of problems that fail no run, by the name of a system or under "all".
+func (s *Scenario) readAllowedProblems(root *object) {
+	o := root.d.object(root.field(impact.AllowKey), impact.AllowKey)
+	if o == nil {
+		return
+	}
+
+	s.allowed = map[string][]result.ObjectionKind{}
+	for _, name := range append([]string{"all"}, s.names...) {
+		_, nodes := o.words(name)
+		for i, n := range nodes {
+			kind := o.d.wordOf(n, index(join(impact.AllowKey, name), i), "", impact.KindNames())
+			s.allowed[name] = append(s.allowed[name], result.ObjectionKind(kind))
+		}
+	}
+	o.done()
 }
 
 // RequireFaults makes a run INVALID if the file has faults and none applies to its system, unless `withoutFaults` lists that.
@@ -37,7 +59,7 @@ func (s *Scenario) RequireFaults() {
 	}
 }
 
-// JudgeStrictly lets no scenario pass because its file lacks checks, or because its faults miss a system.
+// JudgeStrictly lets no scenario pass beside a problem that its file does not allow, or because its faults miss a system.
 func JudgeStrictly(list ...*Scenario) {
 	for _, s := range list {
 		s.ImplyChecks()

@@ -19,7 +19,7 @@ func (s *Scenario) Keys() map[string]string {
 	}
 	out := keyTable{}
 	shaping := s.root.without("name", "title", "lesson", "teaches", "seeAlso", "seed", "maxOtherSeeds", "assumed", "expect", "systems",
-		"only", "withoutFaults", "cases")
+		"only", "withoutFaults", "allowProblems", "cases")
 	for _, p := range shaping.pairs {
 		out.add(p.key, p.value)
 	}

@@ -144,7 +144,8 @@ var commonEvents = []string{"process-ready", "process-died", "host-down", "host-
 var commonRoles = []string{"primary", "replica", "brokers", "all"}
 
 var topKeys = []string{"name", "title", "lesson", "teaches", "seeAlso", "seed", "maxOtherSeeds", "assumed", "duration", "warmup", "drain", "outageThreshold",
-	"slo", "workload", "streams", "hardware", "network", "disk", "cpu", "boot", "zones", "systems", "setup", "faults", "withoutFaults", "operations", "expect"}
+	"slo", "workload", "streams", "hardware", "network", "disk", "cpu", "boot", "zones", "systems", "setup", "faults", "withoutFaults", "operations", "expect",
+	"allowProblems"}
 
 // isSetting says whether any model has a setting of that name.
 func isSetting(name string) bool {

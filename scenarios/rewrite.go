@@ -50,6 +50,7 @@ func Rewrite(file string, data []byte, c Changes) (text []byte, problems Problem
 	}
 	if !c.KeepExpect {
 		drop(root, "expect")
+		drop(root, "allowProblems")
 	}
 	if c.Name != "" {
 		put(root, []string{"name"}, valueOf(c.Name))

@@ -64,7 +64,8 @@ type Scenario struct {
 	narrow bool
 	only   []string // the systems that run; nil: all
 
-	withoutFaults []string // the systems that are meant to get none
+	withoutFaults []string                          // the systems that are meant to get none
+	allowed       map[string][]result.ObjectionKind // see readAllowedProblems
 }
 
 // NoOtherSeeds is the MaxOtherSeeds of a scenario that says `maxOtherSeeds: 0`.
@@ -283,6 +284,7 @@ func (s *Scenario) decode(d *decoder) {
 		c.warnIfIdle(s.root.find(key), s.only)
 	}
 	c.expectations(o, s.Operations)
+	s.readAllowedProblems(o)
 	o.done()
 	s.Warnings = sorted(d.warnings)
 }

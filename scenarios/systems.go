@@ -20,6 +20,8 @@ type System struct {
 	Streams []models.Stream
 	Hosts   []string // servers, coordinators included
 	Expect  []checker.Expectation
+	// Allowance is nil if problems fail no run; see Scenario.ImplyChecks.
+	Allowance *checker.Allowance
 	// NotSimulated names settings of the real cluster that the scenario leaves out; see Scenario.Caveats.
 	NotSimulated []string
 	// AssumedVersion says that the version is the default one, or is marked as a guess.

@@ -25,8 +25,6 @@ type Expectation struct {
 	All bool
 	// Seed is the only seed on which it is checked, because it needs the outcome of a race; nil stands for every seed.
 	Seed *uint64
-	// Implied says that the scenario does not have it; see NoProblems.
-	Implied bool
 }
 
 // Ref names a metric, perhaps of another system or of a part of the run.

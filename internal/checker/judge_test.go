@@ -23,7 +23,7 @@ func TestJudge(t *testing.T) {
 			j := Judge(&s.in)
 			var r result.Result
 			j.Fill(&r)
-			j.Check(&r, s.checks, func(string) *Judgement { return nil })
+			j.Check(&r, s.checks, nil, func(string) *Judgement { return nil })
 			var b strings.Builder
 			for _, arg := range d.CmdArgs {
 				show(&b, arg.Key, j, &r)
@@ -92,7 +92,7 @@ func judgeAll(in *Input) result.Result {
 	var r result.Result
 	j := Judge(in)
 	j.Fill(&r)
-	j.Check(&r, nil, nil)
+	j.Check(&r, nil, nil, nil)
 	return r
 }
 
@@ -132,7 +132,7 @@ func TestComparisonsWithSystemsThatWereNotRun(t *testing.T) {
 		var r result.Result
 		j := Judge(in)
 		j.Fill(&r)
-		j.Check(&r, []Expectation{e}, c.others)
+		j.Check(&r, []Expectation{e}, nil, c.others)
 		if r.Verdict != c.want {
 			t.Errorf("%s, want %s: %v", r.Verdict, c.want, r.Expectations)
 		}

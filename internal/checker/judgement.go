@@ -3,6 +3,7 @@ package checker
 import (
 	"fmt"
 	"slices"
+	"sync"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/checker/impact"
@@ -20,11 +21,14 @@ type Judgement struct {
 	metrics  result.Metrics
 	byPeriod map[[2]string]result.Metrics // by during and after
 	invalid  []i18n.Text
+	// incidents are those of the whole run, for the checks on downtime.
+	incidents func() []result.Incident
 }
 
 // Judge measures a run and classifies what went wrong. The history must be closed.
 func Judge(in *Input) *Judgement {
 	j := &Judgement{in: in, f: newFacts(in), byPeriod: map[[2]string]result.Metrics{}, invalid: in.invalid()}
+	j.incidents = sync.OnceValue(j.Incidents)
 	j.all = j.f.countAll()
 	j.found = j.all.found
 	j.metrics = j.all.measure(nil)
@@ -207,6 +211,7 @@ func (j *Judgement) Fill(r *result.Result) {
 	for _, x := range j.interruptions() {
 		r.Outages = append(r.Outages, outage(x.kind, x.scope.name, x.gap, edges))
 	}
+	r.FailedWithoutFault = j.countFailedWithoutFault()
 	r.Losses, r.Anomalies = j.found.losses, j.found.anomalies
 	if j.metrics["given_up"] > 0 {
 		r.GivenUp = j.f.givenUp()
@@ -266,16 +271,22 @@ func (j *Judgement) phases() result.Phases {
 // Check answers the expectations and gives the verdict. others finds the judgement of another system
 // of the same scenario and seed; nil if that was not run, and then what compares with it is left out.
 // `violations == 0` is expected of every system whose scenario says nothing about violations.
-func (j *Judgement) Check(r *result.Result, list []Expectation, others func(system string) *Judgement) {
-	lookup := func(ref Ref, during, after string) (result.Number, bool, i18n.Text) {
+// With an allowance, every problem that it does not cover fails the run.
+func (j *Judgement) Check(r *result.Result, list []Expectation, allowed *Allowance, others func(system string) *Judgement) {
+	judgementOf := func(ref Ref) *Judgement {
 		if ref.System == "" {
-			return j.value(ref, during, after)
+			return j
 		}
-		other := others(ref.System)
-		ref.System = ""
-		return other.value(ref, during, after)
+		return others(ref.System)
 	}
+	lookup := func(ref Ref, during, after string) (result.Number, bool, i18n.Text) {
+		of := judgementOf(ref)
+		ref.System = ""
+		return of.value(ref, during, after)
+	}
+
 	r.Expectations = nil
+	var evaluated []Expectation
 	for _, e := range withImplied(list) {
 		if slices.ContainsFunc(e.Systems(), func(system string) bool { return others(system) == nil }) {
 			continue
@@ -285,60 +296,27 @@ func (j *Judgement) Check(r *result.Result, list []Expectation, others func(syst
 			continue
 		}
 		if e.Left.Metric.Name == impact.Metric && e.Right == nil {
-			out.nameObjections(r)
+			out.actual = nameProblems(out.actual.En, impact.Objections(r))
 		}
-		if out.pass && e.limitsWholeRun() && !e.holdsWith(impact.MeasureUnseen(r, e.Left.Metric.Name), lookup) {
-			out = checkResult{actual: i18n.Textf("at least %s", out.actual.En)}
+		if out.pass {
+			out = e.evalAtWorst(out, lookup, judgementOf)
 		}
+		evaluated = append(evaluated, e)
 		r.Expectations = append(r.Expectations, result.Expectation{
 			Check: e.Check, Pass: out.pass, Line: e.Line,
-			During: e.During, After: e.After, Because: e.Because, Implied: e.Implied,
+			During: e.During, After: e.After, Because: e.Because,
 		}.WithActual(out.actual))
 	}
+
+	if allowed != nil {
+		r.Expectations = append(r.Expectations, j.checkProblems(r, evaluated, allowed)...)
+	}
 	r.Verdict = j.verdict(r.Expectations)
-}
-
-// limitsWholeRun reports whether a check is an upper bound on a metric of its own system, without a scope or a phase.
-func (e Expectation) limitsWholeRun() bool {
-	isWhole := e.Left.System == "" && e.Left.Part == "" && e.Left.Scope == Scope{} && e.During == "" && e.After == ""
-	return isWhole && (e.Op == Less || e.Op == LessEqual)
-}
-
-// holdsWith reports whether a limit also holds if its metric is higher by some amount.
-func (e Expectation) holdsWith(more result.Number, lookup lookupFunc) bool {
-	raised := func(ref Ref, during, after string) (result.Number, bool, i18n.Text) {
-		value, ok, why := lookup(ref, during, after)
-		if ref == e.Left {
-			value += more
-		}
-		return value, ok, why
-	}
-	return !more.IsNever() && e.eval(raised).pass
-}
-
-const semicolon i18n.Msg = "%s; %s"
-
-// nameObjections adds to the number of a run's objections what they are, since the number alone helps no reader.
-func (o *checkResult) nameObjections(r *result.Result) {
-	var list i18n.Text
-	for _, objection := range impact.Objections(r) {
-		list = i18n.Chain(semicolon, list, objection.Text)
-	}
-
-	if !list.IsZero() {
-		o.actual = i18n.Textf("%s (%s)", o.actual.En, list)
-	}
 }
 
 var noViolations = Expectation{
 	Check: "violations == 0", Op: Equal, Factor: one,
 	Left: Ref{Metric: MetricInfo{Name: "violations", Top: result.Never}},
-}
-
-// NoProblems returns the check that stands in for those which a user has not written.
-func NoProblems() Expectation {
-	metric, _ := lookupMetric(impact.Metric)
-	return Expectation{Check: impact.Metric + " == 0", Op: Equal, Factor: one, Left: Ref{Metric: metric}, Implied: true}
 }
 
 func withImplied(list []Expectation) []Expectation {

@@ -6,10 +6,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/sim"
 )
 
 const healthyRun = "window 0s 4s 5s\nsend p0-0..3 due=0s every=1s acked=+1ms part=0\nrecv p0-0..3 at=+4ms part=0\n"
@@ -31,7 +33,7 @@ func TestMetricThatASystemLacksFailsItsCheckUnlessThatIsForAll(t *testing.T) {
 	missing := Ref{Metric: MetricInfo{Name: "of_another_model"}}
 	for all, checks := range map[bool]int{false: 2, true: 1} { //mqsim:unordered each on its own
 		var r result.Result
-		j.Check(&r, []Expectation{{Left: Ref{Metric: MetricInfo{Name: "lost"}}, Right: &missing, Factor: one, Op: Equal, All: all}}, nil)
+		j.Check(&r, []Expectation{{Left: Ref{Metric: MetricInfo{Name: "lost"}}, Right: &missing, Factor: one, Op: Equal, All: all}}, nil, nil)
 		require.Len(t, r.Expectations, checks)
 		require.Equal(t, all, r.Verdict == result.Pass)
 	}
@@ -166,8 +168,10 @@ func checkDowntime(t *testing.T, e Expectation, outage result.Incident) result.E
 
 	outage.Side, outage.Kind = result.WriteSide, result.Down
 	outage.To = result.Int(10)
-	r := result.Result{Window: [2]result.Number{0, result.Int(100)}, Incidents: []result.Incident{outage}}
-	j.Check(&r, []Expectation{e}, nil)
+	j.in.Duration = 100 * sim.Second
+	j.incidents = func() []result.Incident { return []result.Incident{outage} }
+	var r result.Result
+	j.Check(&r, []Expectation{e}, nil, nil)
 	return r.Expectations[0]
 }
 
@@ -183,6 +187,8 @@ func TestLimitOnDowntimeMustHoldHoweverLateItsUnseenEndWas(t *testing.T) {
 		{"write_downtime <= 14s", inAPause, false, true},
 		{"write_downtime <= 9s", inAPause, false, false},
 		{"write_downtime <= 99s", open, false, true},
+		{"write_downtime in 9s..99s", open, false, true},
+		{"write_downtime == 10s", open, false, true},
 		{"write_downtime > 9s", open, true, false},
 	} {
 		e, err := ParseExpectation(c.check)
@@ -192,16 +198,51 @@ func TestLimitOnDowntimeMustHoldHoweverLateItsUnseenEndWas(t *testing.T) {
 	}
 }
 
-func TestUnseenEndOfDowntimeFailsNoLimitOnAPartOfTheRun(t *testing.T) {
-	metric := MetricInfo{Name: "write_downtime", Unit: "s"}
-	for name, e := range map[string]Expectation{ //mqsim:unordered each on its own
-		"a part":         {Left: Ref{Metric: metric, Part: "retention"}},
-		"a scope":        {Left: Ref{Metric: metric, Scope: Scope{Kind: "fault", Name: "crash"}}},
-		"during a fault": {Left: Ref{Metric: metric}, During: "crash"},
-		"after a fault":  {Left: Ref{Metric: metric}, After: "crash"},
+// The sends of producer-0 fail from the crash on. Its first failing send was under way when the crash came.
+const neverRecovers = `window 0s 10s 12s
+stream t0 1
+stream t1 1
+producer producer-0 t0
+producer producer-1 t1
+no consumer
+fault early 1s 2s
+fault crash 4s 4500ms
+send p0-0..3 due=0s every=1s acked=+1ms part=0
+send p0-4..10 due=3990ms every=1s rejected=+2s part=0
+send p1-0..99 due=0s every=100ms acked=+1ms part=0
+`
+
+func TestDowntimeThatHasNotEndedFailsEveryUpperBoundOnIt(t *testing.T) {
+	j := Judge(&tell(t, neverRecovers).in)
+	for _, c := range []struct {
+		check, during, after string
+		pass                 bool
+	}{
+		{"write_downtime < 5m", "", "", false},
+		{"write_downtime of producer-0 < 5m", "", "", false},
+		{"write_downtime of t0 <= 5m", "", "", false},
+		{"write_downtime of fault(crash) < 5m", "", "", false},
+		{"write_downtime < 5m", "recovery", "", false},
+		{"write_downtime < 5m", "", "crash", false},
+		{"write_outage of producer-0 < 5m", "", "", false},
+		{"write_outage_partial < 5m", "", "", false},
+		{"write_downtime < 2 * other.write_downtime", "", "", false},
+		{"write_downtime of producer-1 > other.write_downtime", "", "", false},
+		{"write_downtime of producer-0 > 0.5 * other.write_downtime", "", "", false},
+
+		{"write_outage < 5m", "", "", true}, // producer-1 goes on
+		{"write_downtime of producer-0 > 1s", "", "", true},
+		{"write_downtime of producer-1 < 1s", "", "", true},
+		{"write_downtime of producer-1 < other.write_downtime", "", "", true},
+		{"write_downtime of fault(early) < 1s", "", "", true},
+		{"write_downtime < 1s", "steady", "", true},
 	} {
-		e.Op, e.Low = LessEqual, result.Int(99)
-		got := checkDowntime(t, e, result.Incident{Open: true})
-		require.True(t, got.Pass, "%s: %s", name, got.Actual)
+		e, err := ParseExpectation(c.check)
+		require.NoError(t, err)
+		require.NoError(t, e.Within(c.during, c.after))
+
+		var r result.Result
+		j.Check(&r, []Expectation{e}, nil, func(string) *Judgement { return j })
+		assert.Equal(t, c.pass, r.Expectations[0].Pass, "%+v: %s", c, r.Expectations[0].Actual)
 	}
 }

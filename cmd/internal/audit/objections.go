@@ -17,7 +17,7 @@ import (
 
 // measuredAsOutages are the objections for which the audit has the symptoms writes and reads.
 var measuredAsOutages = []result.ObjectionKind{
-	objections.WritesUnrecovered, objections.ReadsUnrecovered, result.ObjectionKind(result.HarmWaiting),
+	objections.WritesUnrecovered, objections.ReadsUnrecovered, result.ObjectionKind(result.HarmWaiting), objections.FailedWithoutFault,
 }
 
 // otherGrounds are the kinds of objection that no other symptom measures. The symptom of each is firstObjection plus its index.

@@ -17,6 +17,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/compare"
 	"github.com/mqsim/mqsim/cmd/internal/exit"
 	"github.com/mqsim/mqsim/cmd/internal/session"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/testutil/filetree"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
@@ -25,20 +26,21 @@ import (
 	"github.com/mqsim/mqsim/scenarios"
 )
 
-// This file holds design rule 19: a command that prints a problem fails, also in JUnit, unless the user has said that they expect it.
+// This file holds that a command which prints a problem fails, also in JUnit, unless the user has allowed that very problem.
 
 // problemSources has, for each kind of problem, a built-in scenario and one of its systems that has it.
 var problemSources = map[result.ObjectionKind][2]string{
-	"lost":               {"bindings-and-dead-letters", "rabbitmq"},
-	"expired":            {"sparse-index", "kafka-late-consumer"},
-	"skipped":            {"three-losses", "commit-first"},
-	"discarded":          {"two-masters-after-promotion", "rocketmq-old-one-stays-away"},
-	"waiting":            {"poison-message", "rocketmq"},
-	"writes-unrecovered": {"idle-connection", "rabbitmq-no-heartbeat"},
-	"reads-unrecovered":  {"blocking-consumer", "rabbitmq-blocking"},
-	"stuck":              {"khepri-partition", "rabbitmq-mnesia-pause-minority"},
-	"exited":             {"disk-full", "kafka"},
-	"unflushed":          {"fsync-fails", "rocketmq"},
+	"lost":                 {"bindings-and-dead-letters", "rabbitmq"},
+	"expired":              {"sparse-index", "kafka-late-consumer"},
+	"skipped":              {"three-losses", "commit-first"},
+	"discarded":            {"two-masters-after-promotion", "rocketmq-old-one-stays-away"},
+	"waiting":              {"poison-message", "rocketmq"},
+	"writes-unrecovered":   {"idle-connection", "rabbitmq-no-heartbeat"},
+	"reads-unrecovered":    {"blocking-consumer", "rabbitmq-blocking"},
+	"failed-without-fault": {"queue-full", "rabbitmq-reject"},
+	"stuck":                {"khepri-partition", "rabbitmq-mnesia-pause-minority"},
+	"exited":               {"disk-full", "kafka"},
+	"unflushed":            {"fsync-fails", "rocketmq"},
 }
 
 // withoutSource are the kinds that no scenario has: the first two take a bug in an engine, and the others real clients.
@@ -100,7 +102,7 @@ func findOptOut(t *testing.T, out, pattern string) string {
 	return found[1]
 }
 
-// withoutExpectations returns a built-in scenario that runs one system, and expects nothing.
+// withoutExpectations returns a built-in scenario that runs one system, and neither expects nor allows anything.
 func withoutExpectations(t *testing.T, name, system string) string {
 	entry, _, found := scenarios.Find(name)
 	require.True(t, found, name)
@@ -108,12 +110,25 @@ func withoutExpectations(t *testing.T, name, system string) string {
 	require.NoError(t, yaml.Unmarshal(entry.Data, &file))
 
 	root := file.Content[0]
-	i := slices.IndexFunc(root.Content, func(n *yaml.Node) bool { return n.Value == "expect" })
-	root.Content = slices.Delete(root.Content, i, i+2)
+	for _, key := range []string{"expect", impact.AllowKey} {
+		if i := slices.IndexFunc(root.Content, func(n *yaml.Node) bool { return n.Value == key }); i >= 0 {
+			root.Content = slices.Delete(root.Content, i, i+2)
+		}
+	}
 	text, err := yaml.Marshal(root)
 	require.NoError(t, err)
 	return string(text) + "only: [" + system + "]\n"
 }
+
+// unrelatedChecks are met by every source of problems, and count the messages of none.
+const unrelatedChecks = "expect: {all: [attempted > 0, corrupted == 0, problems > 0, lost.taken-for-repeated == 0]}\n"
+
+// allowOthers returns the line that allows every kind of problem but one.
+func allowOthers(kind result.ObjectionKind) string {
+	return impact.AllowKey + ": {all: [" + strings.Join(sliceutil.Without(impact.KindNames(), []string{string(kind)}), ", ") + "]}\n"
+}
+
+const printedAllowance = `case: (allowProblems: \{.*?\]\})`
 
 func sampleKinds() []result.ObjectionKind {
 	return testflag.Sample(slices.Sorted(maps.Keys(problemSources)), 8)
@@ -164,10 +179,14 @@ func crossScenarios(t *testing.T) {
 
 			out := requireVerdict(t, codeFail, run+" --out json=result.json")
 			require.Regexp(t, `"kind": ?"`+string(kind)+`"`, read("result.json"))
-			require.Contains(t, requireExit(t, codeFail, "sweep s.yaml -q --seeds 1 --check-every 0 --results s.jsonl"), "expect: {all: [acked > 0]}")
+			allowance := findOptOut(t, out, printedAllowance)
+
+			files{"s.yaml": text + unrelatedChecks + allowOthers(kind)}.Write(t, ".")
+			require.Contains(t, requireVerdict(t, codeFail, run), "4 met, 1 FAILED")
+			require.Contains(t, requireExit(t, codeFail, "sweep s.yaml -q --seeds 1 --check-every 0 --results s.jsonl"), allowance)
 			require.Contains(t, requireExit(t, codeFail, "merge s.jsonl"), "problems == 0, was")
 
-			files{"s.yaml": text + findOptOut(t, out, `case: (expect: \{.*?\]\})`)}.Write(t, ".")
+			files{"s.yaml": text + unrelatedChecks + allowance}.Write(t, ".")
 			requireVerdict(t, codeOK, run)
 		})
 	}
@@ -194,7 +213,11 @@ func crossScenarios(t *testing.T) {
 		assert.Contains(t, read("r.md"), "❌")
 		requireVerdict(t, codeFail, run+" "+findOptOut(t, out, `Reproduce: mqsim run s.yaml (--seed \d+)`))
 
-		files{"s.yaml": strings.Replace(raceScenario, "problems == 0", findOptOut(t, out, `one seed: (\{.*?\})`), 1)}.Write(t, ".")
+		assert.NotContains(t, out, "seed: ")
+
+		files{"s.yaml": strings.Replace(raceScenario, "problems == 0", "{check: lost == 0, seed: 7}", 1)}.Write(t, ".")
+		requireVerdict(t, codeFail, run+" --other-seeds 9")
+		files{"s.yaml": strings.Replace(raceScenario, "expect:\n  all: [problems == 0]", findOptOut(t, out, printedAllowance), 1)}.Write(t, ".")
 		requireVerdict(t, codeOK, run+" --other-seeds 9")
 	})
 
@@ -204,7 +227,7 @@ func crossScenarios(t *testing.T) {
 		for lang, want := range map[string]string{"en": "seed 1: acked > 99", "zh": "种子 1：acked > 99"} {
 			out := requireExit(t, codeFail, "sweep s.yaml -q --seeds 1 --lang "+lang)
 			assert.Contains(t, out, want)
-			assert.NotContains(t, out, "expect: {", "the advice is for a run with a problem")
+			assert.NotContains(t, out, impact.AllowKey, "the advice is for a run with a problem")
 		}
 	})
 
@@ -217,13 +240,16 @@ func crossScenarios(t *testing.T) {
 			require.Contains(t, requireVerdict(t, codeFail, run), "b: problems == 0")
 		}
 
+		files{"s.yaml": lossy + fault + "\nexpect: {all: [{check: lost > 0, seed: 1}]}"}.Write(t, ".")
+		requireVerdict(t, codeOK, run+" --systems a --seed 2")
+
 		const vary = run + " --systems a --vary a.producer.acks=1,all"
 		files{"s.yaml": lossy + fault}.Write(t, ".")
-		files{"s.yaml": lossy + fault + "\n" + findOptOut(t, requireVerdict(t, codeFail, vary), `case: (expect: \{.*?\]\})`)}.Write(t, ".")
+		files{"s.yaml": lossy + fault + "\n" + findOptOut(t, requireVerdict(t, codeFail, vary), printedAllowance)}.Write(t, ".")
 		requireVerdict(t, codeOK, vary)
 
 		files{"s.yaml": lossy + "cases: {calm: {}, cut: {" + fault + "}}"}.Write(t, ".")
-		require.Contains(t, requireVerdict(t, codeFail, run), "expect: {b: [problems > 0]}")
+		require.Contains(t, requireVerdict(t, codeFail, run), "allowProblems: {b: [lost]}")
 	})
 
 	t.Run("invalid other seed", func(t *testing.T) {
@@ -231,7 +257,7 @@ func crossScenarios(t *testing.T) {
 		t.Chdir(t.TempDir())
 		// The loss truncates the former leader's log, so the second fault happens only with the seeds that lose.
 		const second = "  - {when: {event: truncated}, duration: 1s, action: pause, selector: replica}\n"
-		files{"s.yaml": strings.NewReplacer("20s", "40s", "expect:", second+"expect:", "problems == 0", "acked > 0").Replace(raceScenario)}.Write(t, ".")
+		files{"s.yaml": strings.NewReplacer("20s", "40s", "expect:", second+"allowProblems:", "problems == 0", "lost, discarded").Replace(raceScenario)}.Write(t, ".")
 		requireVerdict(t, codeOK, run+" --seed 10")
 		require.Contains(t, requireVerdict(t, codeInvalid, run+" --seed 10 --other-seeds 9"), "INVALID with")
 	})
@@ -269,10 +295,10 @@ func crossComparisons(t *testing.T) {
 		t.Run(string(kind), func(t *testing.T) {
 			text := withoutExpectations(t, problemSources[kind][0], problemSources[kind][1])
 			t.Chdir(t.TempDir())
-			files{"s.yaml": text}.Write(t, ".")
+			files{"s.yaml": text + unrelatedChecks}.Write(t, ".")
 			requireExit(t, codeFail, "run s.yaml -q --advice off -f baseline -o new.json")
 
-			// A baseline of 0.7.0 passed beside the problem. Only a new problem fails a scenario without expectations.
+			// A baseline of an earlier release passed beside the problem. Only a new problem fails a comparison.
 			earlier := readResults(t, "new.json")
 			earlier.Results[0].Verdict, earlier.Results[0].Expectations = result.Pass, nil
 			storeResults(t, "same.json", earlier)
@@ -286,6 +312,15 @@ func crossComparisons(t *testing.T) {
 		})
 	}
 
+	t.Run("new scenario", func(t *testing.T) {
+		text := withoutExpectations(t, "three-losses", "commit-first") + unrelatedChecks
+		t.Chdir(filetree.NewRepository(t, files{"calm.yaml": calmScenario}))
+		files{"s.yaml": text}.Write(t, ".")
+		require.Contains(t, requireVerdict(t, codeFail, against), "skipped")
+
+		files{"s.yaml": text + "allowProblems: {all: [skipped]}"}.Write(t, ".")
+		requireVerdict(t, codeOK, against)
+	})
 	t.Run("unchanged", func(t *testing.T) {
 		t.Chdir(filetree.NewRepository(t, files{"s.yaml": withoutExpectations(t, "three-losses", "commit-first")}))
 		requireVerdict(t, codeOK, against)
@@ -371,6 +406,9 @@ func crossSessions(t *testing.T) {
 	}
 
 	for _, g := range impact.Grounds {
+		if g.Kind == impact.FailedWithoutFault { // the servers of a session see only attempts
+			continue
+		}
 		code, junit := judge(g.Kind, nil)
 		assert.Equal(t, codeFail, code, g.Kind)
 		assert.Regexp(t, failedCase, junit, g.Kind)

@@ -69,9 +69,10 @@ var plantedHarms = map[result.ObjectionKind]plantedHarm{
 		`messages (expired or deleted|were dropped)|` + inTableOfLosses,
 	},
 
-	"writes-unrecovered": {plantOutage(result.WriteSide), `(?i)(writes|, and) (had not recovered at the end|did not (fully )?recover)`},
-	"reads-unrecovered":  {plantOutage(result.ReadSide), `(?i)(reads|, and) (had not recovered at the end|did not (fully )?recover)`},
-	"stuck":              {func(r *result.Result) { r.Stuck = "it stays split" }, `cluster did not fully recover`},
+	"writes-unrecovered":   {plantOutage(result.WriteSide), `(?i)(writes|, and) (had not recovered at the end|did not (fully )?recover)`},
+	"reads-unrecovered":    {plantOutage(result.ReadSide), `(?i)(reads|, and) (had not recovered at the end|did not (fully )?recover)`},
+	"failed-without-fault": {func(r *result.Result) { r.FailedWithoutFault = 2 }, `sends failed although no fault had begun`},
+	"stuck":                {func(r *result.Result) { r.Stuck = "it stays split" }, `cluster did not fully recover`},
 	"exited": {func(r *result.Result) {
 		r.Exits = []result.Exit{{Host: "broker-1", Times: 1, Text: result.Text{En: "broker-1 exited on its own at 1 s"}}}
 	}, `exited on its own`},
@@ -101,6 +102,7 @@ var greenMarks = map[string]string{
 var toldByAudit = map[result.ObjectionKind]string{
 	"lost": "acknowledged messages are lost", "expired": "acknowledged messages expire", "skipped": "consumer groups skip",
 	"writes-unrecovered": "writes are down until", "reads-unrecovered": "reads are down until", "waiting": "reads are down until",
+	"failed-without-fault": "writes are down until",
 }
 
 // singleSeeded are the outputs whose runs have no other seeds.
@@ -282,6 +284,9 @@ func renderAudit(t *testing.T, seed int, kind result.ObjectionKind) map[string]s
 			plantedHarms[kind].plant(r)
 			if kind == "waiting" { // the audit judges the outage that keeps them waiting
 				plantOutage(result.ReadSide)(r)
+			}
+			if kind == impact.FailedWithoutFault { // likewise
+				plantOutage(result.WriteSide)(r)
 			}
 		}
 		for i := range r.Incidents {

@@ -314,9 +314,17 @@ func describeUnmet(s *sweep.Summary, lines []sweep.Line) error {
 		return nil
 	}
 	l := lines[i]
-	if !strings.HasPrefix(l.Failed[0], impact.Metric+" == 0") { // only that check is added to a system without expectations
-		return i18n.Errorf("%s, %s, seed %d: %s", l.Scenario, l.System, l.Seed, l.Failed[0])
+	unmet := i18n.Textf("%s, %s, seed %d: %s", l.Scenario, l.System, l.Seed, strings.Join(l.Failed, "; "))
+	if !slices.ContainsFunc(l.Failed, func(check string) bool { return strings.HasPrefix(check, impact.NoProblems) }) {
+		return i18n.Errorf("%s", unmet)
 	}
-	return i18n.Errorf("%s, %s, seed %d: %s\nto allow problems, expect something else, such as %s",
-		l.Scenario, l.System, l.Seed, l.Failed[0], "expect: {all: [acked > 0]}")
+
+	var kinds []result.ObjectionKind
+	for _, other := range lines {
+		if other.Scenario == l.Scenario && other.System == l.System {
+			kinds = append(kinds, other.Objections...)
+		}
+	}
+	return i18n.Errorf("%s\nif this is intended, remove any check %s, and add to the scenario or case: %s",
+		unmet, impact.NoProblems, impact.SpellAllowance(l.System, kinds))
 }

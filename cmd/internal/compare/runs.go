@@ -20,10 +20,16 @@ func (ch *Change) compareRuns(ctx context.Context) (*gate.Comparison, *result.Fi
 	for _, is := range now.scenarios {
 		is.RequireFaults()
 		i := slices.IndexFunc(base.scenarios, func(was *scenarios.Scenario) bool { return was.Name == is.Name })
+		is.ImplyChecks()
 		if i < 0 {
 			continue
 		}
 
+		for _, sys := range is.Systems {
+			if base.scenarios[i].System(sys.Name) != nil {
+				sys.Allowance = nil // the comparison fails on those of its problems that are new
+			}
+		}
 		keepSeeds(base.scenarios[i], is)
 		equal[is.Name] = bytes.Equal(base.scenarios[i].Entry().Data, is.Entry().Data)
 		needsSeeds := !equal[is.Name] || is.HasChecks() // to compare them, or to meet the checks on each

@@ -2,10 +2,10 @@ package session
 
 import (
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 )
@@ -20,7 +20,8 @@ func concernsMessages(kind result.ObjectionKind) bool {
 // AllowableProblems returns the kinds of problems that --allow-problem accepts.
 func AllowableProblems() (kinds []string) {
 	for _, g := range impact.Grounds {
-		if !concernsMessages(g.Kind) {
+		occursInSessions := g.Kind != impact.FailedWithoutFault
+		if occursInSessions && !concernsMessages(g.Kind) {
 			kinds = append(kinds, string(g.Kind))
 		}
 	}
@@ -29,22 +30,19 @@ func AllowableProblems() (kinds []string) {
 
 // Enforce fails a session's result if it has a problem that is not allowed. The check that it adds shows that in every format.
 func Enforce(r *result.Result, problems []result.Objection, allowed []string) {
-	var found i18n.Text
-	var flags []string
-	for _, o := range problems {
-		if !slices.Contains(allowed, string(o.Kind)) {
-			found = i18n.Chain("%s; %s", found, o.Text)
-			flags = append(flags, spellAllowance(o.Kind))
-		}
-	}
-	if len(flags) == 0 || r.Verdict == result.Invalid {
+	problems = slices.DeleteFunc(slices.Clone(problems), func(o result.Objection) bool { return slices.Contains(allowed, string(o.Kind)) })
+	if len(problems) == 0 || r.Verdict == result.Invalid {
 		return
 	}
 
-	actual := i18n.Textf("%s (%s)", strconv.Itoa(len(flags)), found)
-	because := i18n.Textf("any problem fails a session. If it is intended, pass %s", strings.Join(slices.Compact(flags), " "))
+	var flags []string
+	for _, o := range problems {
+		flags = append(flags, spellAllowance(o.Kind))
+	}
+	failed := checker.ExpectNoProblems(problems)
+	failed.Because = i18n.Textf("any problem fails a session. If it is intended, pass %s", strings.Join(slices.Compact(flags), " "))
 	r.Verdict = result.Fail
-	r.Expectations = append(r.Expectations, result.Expectation{Check: impact.Metric + " == 0", Because: because, Implied: true}.WithActual(actual))
+	r.Expectations = append(r.Expectations, failed)
 }
 
 func spellAllowance(kind result.ObjectionKind) string {

@@ -111,7 +111,7 @@ sections:
       - runs.metrics: its metrics
       - runs.objections, runs.harms, runs.exits, runs.incidents: as in [a run](#a-run), but with only the longest periods of downtime
       - runs.failed: the expectations that it does not meet
-      - runs.failed.implied: this is the `problems == 0` that the command added for a system without expectations
+      - runs.failed.implied: this is the `problems == 0` that the command adds for the problems which the scenario does not allow
       - runs.stuck: present if the cluster did not recover
       - loss: the whole result of the seed that loses the most, if the scenario's own seed lacks that kind of loss
       - others: the whole results of further seeds, each with an outcome that the scenario's own seed lacks

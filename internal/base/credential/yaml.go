@@ -43,7 +43,7 @@ func isSection(key string) bool {
 // placeAt returns the place of the value at a path as --set takes it. That can leave out "systems", and begin with a system's name.
 func placeAt(path string) place {
 	first, rest, _ := strings.Cut(path, ".")
-	if first == "systems" || first == "expect" {
+	if first == "systems" || first == "expect" || first == "allowProblems" {
 		if rest == "" {
 			return inNames
 		}

@@ -9,15 +9,16 @@ import (
 
 // This file has the one definition of what keeps a run from being all clear.
 
-// The kinds of objection that count no messages. Each of the others has the name of its result.HarmKind.
+// The kinds of objection that are no result.HarmKind. Each of the others has the name of its harm.
 const (
-	NeverReturned     result.ObjectionKind = "never-returned"
-	Missed            result.ObjectionKind = "missed"
-	WritesUnrecovered result.ObjectionKind = "writes-unrecovered"
-	ReadsUnrecovered  result.ObjectionKind = "reads-unrecovered"
-	Stuck             result.ObjectionKind = "stuck"
-	Exited            result.ObjectionKind = "exited"
-	Unflushed         result.ObjectionKind = "unflushed"
+	NeverReturned      result.ObjectionKind = "never-returned"
+	Missed             result.ObjectionKind = "missed"
+	WritesUnrecovered  result.ObjectionKind = "writes-unrecovered"
+	ReadsUnrecovered   result.ObjectionKind = "reads-unrecovered"
+	Stuck              result.ObjectionKind = "stuck"
+	Exited             result.ObjectionKind = "exited"
+	Unflushed          result.ObjectionKind = "unflushed"
+	FailedWithoutFault result.ObjectionKind = "failed-without-fault"
 )
 
 // Metric is the name of the metric that counts the objections of a run.
@@ -30,30 +31,36 @@ type Ground struct {
 	Label i18n.Msg
 	// Figure is the column of a report that counts its messages, if it has one.
 	Figure Figure
+	// CountedBy are the metrics that can count its messages. The first counts them all, and the others a part of that.
+	CountedBy []string
 
 	find func(*result.Result) []result.Objection
 }
 
 // Grounds are all kinds of objection, in the order of reports. Downtime that ended is not among them, because every failover has some.
 var Grounds = []Ground{
-	defineHarm(result.HarmLost, "messages are lost"),
-	defineHarm(Expired, "messages expire or are deleted"),
-	defineHarm(result.HarmSkipped, "messages are skipped"),
-	defineHarm(result.HarmCorrupted, "messages are corrupted"),
-	defineHarm(result.HarmPhantom, "messages are delivered although rejected"),
+	defineHarm(result.HarmLost, "messages are lost", "lost", "stranded"),
+	defineHarm(Expired, "messages expire or are deleted", "lost"),
+	defineHarm(result.HarmSkipped, "messages are skipped", "skipped"),
+	defineHarm(result.HarmCorrupted, "messages are corrupted", "corrupted"),
+	defineHarm(result.HarmPhantom, "messages are delivered although rejected", "phantom"),
 	defineHarm(result.HarmDiscarded, "messages are lost after delivery"),
 	{Kind: NeverReturned, Label: "a client never returns", find: findAbsences},
 	{Kind: Missed, Label: "a subscriber misses messages", find: findMisses},
 	defineOutage(WritesUnrecovered, result.WriteSide, "writes had not recovered at the end"),
 	defineOutage(ReadsUnrecovered, result.ReadSide, "reads had not recovered at the end"),
-	defineHarm(result.HarmWaiting, "messages are still unread at the end"),
+	defineHarm(result.HarmWaiting, "messages are still unread at the end", "skipped", "waiting"),
+	{
+		Kind: FailedWithoutFault, Label: "sends fail without any fault", find: findFailedWithoutFault,
+		CountedBy: []string{"failed_sends", "rejected", "unknown", "not_attempted", "nacked", "returned", "given_up"},
+	},
 	{Kind: Stuck, Label: "the cluster does not fully recover", find: findStuck},
 	{Kind: Exited, Label: "a server exits on its own", find: findExits},
 	{Kind: Unflushed, Label: "a broker acknowledges while its fsync fails", find: findUnflushed},
 }
 
-func defineHarm(harm result.HarmKind, label i18n.Msg) Ground {
-	return Ground{result.ObjectionKind(harm), label, FigureOf(harm), func(r *result.Result) []result.Objection {
+func defineHarm(harm result.HarmKind, label i18n.Msg, countedBy ...string) Ground {
+	return Ground{result.ObjectionKind(harm), label, FigureOf(harm), countedBy, func(r *result.Result) []result.Objection {
 		n := Count(r, harm)
 		if n == 0 || (harm == result.HarmWaiting && isAbsent(r, result.ReadSide)) {
 			return nil
@@ -88,6 +95,14 @@ func findMisses(r *result.Result) (list []result.Objection) {
 		list = append(list, result.Objection{Name: miss.Subscriber, Text: miss.Text})
 	}
 	return list
+}
+
+func findFailedWithoutFault(r *result.Result) []result.Objection {
+	n := r.FailedWithoutFault
+	if n == 0 {
+		return nil
+	}
+	return []result.Objection{{Count: n, Text: i18n.Textf("%s although no fault had begun", Describe(result.HarmFailed, n))}}
 }
 
 func findStuck(r *result.Result) []result.Objection {

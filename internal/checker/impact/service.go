@@ -54,10 +54,11 @@ func isLowerBound(in *result.Incident) bool { return in.Open || in.Quiet > 0 }
 func MeasureUnseen(r *result.Result, metric string) (unseen result.Number) {
 	writes, _ := MeasureService(r, result.WriteSide)
 	reads, _ := MeasureService(r, result.ReadSide)
-	extents := map[string]result.Extent{
-		"writes_stopped": writes.Stopped, "write_downtime": writes.Down, "deliveries_stopped": reads.Stopped, "delivery_downtime": reads.Down,
+	isOpen := map[string]bool{
+		"writes_stopped": writes.Stopped.Open, "write_downtime": writes.Down.Open,
+		"deliveries_stopped": reads.Stopped.Open, "delivery_downtime": reads.Down.Open, "read_downtime": FindOpen(r, result.ReadSide) != nil,
 	}
-	if !extents[metric].Open {
+	if !isOpen[metric] {
 		return 0
 	}
 

@@ -77,11 +77,17 @@ func (l *Ledger) Periods(scope Scope) (out []Period) {
 
 // Incidents returns all incidents in order of time, without reasons. Partitions and clients that went down together
 // and resumed together share one incident; so do those that were degraded at the same time. See also Merge.
-func (l *Ledger) Incidents() (out []result.Incident) {
-	for _, in := range l.incidents(nil) {
+func (l *Ledger) Incidents() []result.Incident { return l.IncidentsOf(nil) }
+
+// IncidentsOf is Incidents for a part of the traffic.
+func (l *Ledger) IncidentsOf(scope Scope) (out []result.Incident) {
+	for _, in := range l.incidents(scope) {
 		out = append(out, l.describe(in))
 	}
-	if slices.ContainsFunc(l.h.FinalSends, func(s workload.FinalSend) bool { return s.Failed }) {
+	hasFailed := func(s workload.FinalSend) bool {
+		return s.Failed && (scope == nil || scope(result.WriteSide, s.Producer, s.Part))
+	}
+	if slices.ContainsFunc(l.h.FinalSends, hasFailed) {
 		return l.addFailedFinalSends(out)
 	}
 	return out

@@ -50,6 +50,8 @@ var EntryKeys = List{
 	{"hosts", "Overrides server settings for individual hosts: {broker-1: {...}}."},
 	{"zones", "The racks, availability zones or data centres of the servers, at the top level or in a system. A list ([a, b, c]) assigns each kind of server to the zones in turn; a mapping ({a: [broker-1, zk-1]}) names the servers of each zone."},
 	{"assignment", "The broker IDs of each partition's replicas, leader first: [[1, 2, 3]]."},
+	{"allowProblems", "The kinds of problems that fail no run, for each system or under `all`: {kafka: [lost, exited]}. " +
+		"Any other problem fails the run, unless a check such as `lost > 0` counts its messages."},
 	{"expect", "The expectations: a list of checks for each system. Checks under `all` apply to every system."},
 	{"check", "A condition of the form METRIC[.PART] [of SCOPE] OP VALUE, such as lost == 0, write_outage in 13s..21s or p99 <= 2 * kafka.p99."},
 	{"during", "Restricts a check to a phase (steady, fault or recovery), or to the period in which a named fault or operation is active."},

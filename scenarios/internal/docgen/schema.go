@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
+	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/scenarios/internal/dictionary"
 	"github.com/mqsim/mqsim/sim"
@@ -193,6 +194,7 @@ func (l *Language) topSchema() js {
 	}
 	props["only"] = ref("words")
 	props["withoutFaults"] = ref("words")
+	props["allowProblems"] = js{"type": "object", "patternProperties": js{"^x-": true}, "additionalProperties": arrayOf(oneOf("", impact.KindNames()...))}
 	props["cases"] = js{"type": "object", "patternProperties": js{"^x-": true}, "minProperties": 1, "additionalProperties": l.caseSchema(props)}
 	return mappingOf(props, "name", "duration", "systems")
 }
