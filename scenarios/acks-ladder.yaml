@@ -67,3 +67,4 @@ expect:
     - check: p50 >= 1.5 * kafka-acks1.p50
       during: steady
       because: {en: "the acknowledgement waits for the followers' next fetch", zh: "确认要等 follower 完成下一次拉取"}
+allowProblems: {all: [exited]}

@@ -49,3 +49,4 @@ expect:
   kafka-follower:
     - check: lost == 0
       because: {en: "consumers do not read from the follower", zh: "消费者不从 follower 读取"}
+allowProblems: {kafka-leader: [waiting]}

@@ -26,3 +26,4 @@ expect:
   rabbitmq-threaded:
     - check: duplicates == 0
       because: {en: "heartbeats continue while a job runs", zh: "任务执行期间心跳不中断"}
+allowProblems: {rabbitmq-blocking: [reads-unrecovered, waiting]}

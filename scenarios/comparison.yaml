@@ -134,6 +134,7 @@ cases:
       kafka: *in-turn
       # Without this, the column would show a trait of one client library: a publish that blocks on a full socket ignores the heartbeat.
       rabbitmq: &interruptible {producer: {interrupt_blocked_publish: true}}
+    allowProblems: {rocketmq-async: [skipped, discarded]}
     expect:
       kafka-acks-1:
         - check: write_downtime in 28s..33s
@@ -181,6 +182,7 @@ cases:
     duration: 240s # a master registers again within 30 s, and clients refresh their routes within 30 s more
     faults: [{name: partition, at: 3s..5s, duration: 170s, action: partition, selector: primary}]
     models: {kafka: *in-turn}
+    allowProblems: {rocketmq-failover: [skipped, discarded]}
     expect:
       kafka-acks-1:
         - check: delivery_downtime >= 3s
@@ -280,6 +282,7 @@ cases:
       - {name: lag, at: 5s, duration: 3s, action: partition, selector: primary}
       - {name: wipe, at: 7s, action: wipe, selector: primary, permanent: true}
     models: {kafka: *in-turn, rabbitmq: *interruptible}
+    allowProblems: {rocketmq-async: [writes-unrecovered], rabbitmq-classic: [writes-unrecovered]}
     expect:
       kafka-acks-1: &destroyed-behind
         - check: lost > 0
@@ -466,6 +469,7 @@ cases:
       kafka: {producer: {maxInFlight: 1500}}
       rocketmq: {producer: {maxInFlight: 400}}
       rabbitmq: &pipelined {producer: {maxInFlight: 200}, consumer: {prefetch: 300}}
+    allowProblems: {kafka-fsync: [failed-without-fault]}
     expect: *rates
 
   rate:
@@ -518,6 +522,7 @@ cases:
             consumeFromWhere: CONSUME_FROM_FIRST_OFFSET
     models: &small-buffer {rabbitmq: {consumer: {prefetch: 2}}}
     faults: [{name: freeze, at: 3s..5s, duration: 85s, action: pause, selector: primary}]
+    allowProblems: {rabbitmq-mirrored: [stuck]}
     expect:
       kafka-acks-1: &freeze-1
         - check: write_downtime in 28s..63s
@@ -591,6 +596,7 @@ cases:
       - {at: 85s, do: restart, selector: broker-1, models: [kafka]}
       - {at: 85s, do: restart, selector: broker-a-0, models: [rocketmq]}
       - {at: 85s, do: restart, selector: n1, models: [rabbitmq]}
+    allowProblems: {rocketmq-failover: [lost], rabbitmq-mirrored: [lost]}
     # Two rows lose on some seeds: rabbitmq-mirrored, and rocketmq-failover, whose master since 5.4 acknowledges the sends that were
     # waiting for a slave when it drops that slave.
     expect:

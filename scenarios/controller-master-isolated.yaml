@@ -36,3 +36,4 @@ expect:
   two-copies:
     - check: lost.SEND_OK == 0
       because: {en: "SEND_OK requires the slaves' acknowledgements", zh: "返回 SEND_OK 需要 slave 的确认"}
+allowProblems: {two-copies: [lost]}

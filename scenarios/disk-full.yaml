@@ -65,3 +65,4 @@ expect:
         zh: "一个节点的磁盘告警会阻塞所有节点上的发布者"
     - check: read_outage < 1s
       because: {en: "consumers are not blocked", zh: "消费者不会被阻塞"}
+allowProblems: {kafka: [exited]}

@@ -53,3 +53,4 @@ expect:
       because:
         en: "the queue and its messages are deleted when the node stops"
         zh: "节点停止时，队列连同其中的消息一起被删除"
+allowProblems: {rabbitmq-not-durable: [writes-unrecovered]}

@@ -35,3 +35,4 @@ expect:
   fanout:
     - check: delivered == 300
       because: {en: "the exchange ignores the routing key", zh: "交换机忽略路由键"}
+allowProblems: {direct: [lost], topic: [lost]}

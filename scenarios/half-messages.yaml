@@ -53,3 +53,4 @@ expect:
       because:
         en: "the record of the transactions completed in the last 3 s is lost"
         zh: "最后 3 秒内已完成事务的记录丢失了"
+allowProblems: {undecided: [writes-unrecovered]}

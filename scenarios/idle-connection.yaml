@@ -36,3 +36,4 @@ expect:
   rabbitmq:
     - check: write_downtime == 0s
       because: {en: "a heartbeat every 30 s keeps the connection in use", zh: "每 30 秒一次的心跳让连接保持活跃"}
+allowProblems: {rabbitmq-no-heartbeat: [writes-unrecovered, failed-without-fault]}

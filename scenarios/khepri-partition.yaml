@@ -51,3 +51,4 @@ expect:
       because:
         en: "the node pauses when it detects that it is in a minority, and restarts after the partition heals"
         zh: "节点发现自己处于少数派后暂停，分区恢复后重新启动"
+allowProblems: {rabbitmq-mnesia-pause-minority: [stuck]}

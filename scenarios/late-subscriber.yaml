@@ -42,3 +42,4 @@ expect:
   rabbitmq-first:
     - check: delivered == 200
       because: {en: "the consumer reads the stream from its beginning", zh: "消费者从头读取 stream"}
+allowProblems: {kafka-latest: [skipped], rabbitmq-next: [skipped]}

@@ -64,3 +64,4 @@ expect:
   rabbitmq-plain:
     - check: lost >= 700
       because: {en: "the messages were stored only on that node", zh: "消息只保存在该节点上"}
+allowProblems: {rabbitmq-mirrored: [writes-unrecovered], rabbitmq-plain: [writes-unrecovered]}

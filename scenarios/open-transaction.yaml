@@ -32,3 +32,4 @@ expect:
   read-uncommitted:
     - check: e2e_max < 1s
       because: {en: "the consumer does not wait for transactions to end", zh: "消费者不等待事务结束"}
+allowProblems: {read-committed: [writes-unrecovered], read-uncommitted: [writes-unrecovered]}

@@ -61,3 +61,4 @@ expect:
       because:
         en: "before 3.3.5 the minority confirms messages between detecting the partition and pausing"
         zh: "3.3.5 之前，少数派从发现分区到暂停的这段时间内仍会确认消息"
+allowProblems: {rabbitmq-default: [stuck]}

@@ -46,3 +46,4 @@ expect:
       because: {en: "the queue drops the message at its delivery limit", zh: "达到投递次数上限后，队列丢弃这条消息"}
     - check: skipped == 0
       because: {en: "all other messages are consumed", zh: "其余消息都被消费"}
+allowProblems: {kafka: [reads-unrecovered], rocketmq-orderly: [reads-unrecovered], rabbitmq: [reads-unrecovered]}

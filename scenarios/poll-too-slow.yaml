@@ -40,3 +40,4 @@ expect:
   kafka-poll-100:
     - check: duplicates == 0
       because: {en: "each poll is processed in 3 s", zh: "每次 poll 的处理只需 3 秒"}
+allowProblems: {kafka-poll-500: [reads-unrecovered, waiting]}

@@ -97,3 +97,4 @@ expect:
   rabbitmq-ignore:
     - check: split_brain >= 5s
       because: {en: "each side has its own master of the same queue", zh: "同一个队列在两侧各有一个 master"}
+allowProblems: {rabbitmq-ignore: [waiting, stuck]}

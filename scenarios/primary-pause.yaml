@@ -86,3 +86,4 @@ expect:
       because:
         en: "the pause is detected after 10 to 12.5 s, and a mirror is promoted"
         zh: "10 到 12.5 秒后检测到故障，随后提升镜像"
+allowProblems: {rabbitmq-tick-10: [waiting, stuck]}

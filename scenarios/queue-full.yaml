@@ -40,3 +40,4 @@ expect:
         zh: "队列接收的消息数为长度上限加上少量在途消息"
     - check: lost == 0
       because: {en: "all confirmed messages are kept", zh: "已确认的消息全部保留"}
+allowProblems: {rabbitmq-reject: [failed-without-fault]}

@@ -38,3 +38,4 @@ expect:
   rocketmq-sync:
     - check: throughput < 55
       because: {en: "each send waits for a round trip", zh: "每次发送都要等一个往返"}
+allowProblems: {kafka-sync: [failed-without-fault], rocketmq-sync: [failed-without-fault]}

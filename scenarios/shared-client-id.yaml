@@ -29,3 +29,4 @@ expect:
   rocketmq-4.9-named:
     - check: skipped == 300
       because: {en: "a fixed instanceName gets no suffix", zh: "写死的 instanceName 不会加后缀"}
+allowProblems: {rocketmq-4.3: [reads-unrecovered], rocketmq-4.9-named: [reads-unrecovered]}

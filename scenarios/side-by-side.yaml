@@ -33,3 +33,4 @@ expect:
   rabbitmq:
     - check: lost == 0
       because: {en: "a majority has every confirmed message", zh: "已确认的消息都保存在多数成员上"}
+allowProblems: {rocketmq: [discarded, writes-unrecovered, reads-unrecovered]}

@@ -34,3 +34,4 @@ expect:
   slave-read-enable:
     - check: read_downtime == 0s
       because: {en: "the master had already redirected the consumer to the slave", zh: "master 此前已让消费者改读 slave"}
+allowProblems: {default: [lost, writes-unrecovered], slave-read-enable: [lost, writes-unrecovered]}

@@ -40,3 +40,4 @@ expect:
   inconsistent:
     - check: delivered < 200
       because: {en: "each member filters out what the other one wants", zh: "每个成员都过滤掉了另一个成员需要的消息"}
+allowProblems: {inconsistent: [skipped]}

@@ -41,3 +41,4 @@ expect:
       because: {en: "unroutable messages go to the fallback queue", zh: "无法路由的消息进入兜底队列"}
     - check: delivered == 1000
       because: {en: "unroutable messages go to the fallback queue", zh: "无法路由的消息进入兜底队列"}
+allowProblems: {mandatory: [writes-unrecovered]}

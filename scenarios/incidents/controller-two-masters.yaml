@@ -47,3 +47,4 @@ expect:
       because:
         en: "its slaves do not acknowledge, and it cannot shrink the SyncStateSet without the controllers"
         zh: "slave 不再确认，而它连不上 controller，无法收缩 SyncStateSet"
+allowProblems: {rocketmq-lossless: [lost]}

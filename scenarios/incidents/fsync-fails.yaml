@@ -44,3 +44,4 @@ expect:
       because: {en: "SEND_OK is returned only for messages that are on disk", zh: "只有已落盘的消息才会返回 SEND_OK"}
     - check: send_status.FLUSH_DISK_TIMEOUT >= 100
       because: {en: "the status tells producers that the flush failed", zh: "生产者能从发送状态得知刷盘失败"}
+allowProblems: {rocketmq: [unflushed], rocketmq-defect-removed: [lost]}

@@ -53,3 +53,4 @@ expect:
       because:
         en: "at 20 messages/s, at most the last 100 ms are unreplicated"
         zh: "每秒 20 条，未复制的最多是最后 100 毫秒的消息"
+allowProblems: {rocketmq-two-masters: [skipped], rocketmq-old-one-stays-away: [skipped, discarded]}
