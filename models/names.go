@@ -6,7 +6,6 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/credential"
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/base/lazyregexp"
 )
 
 // Names are settings of a manual by the section that has them: one a word, a * at its end for any rest.
@@ -37,7 +36,7 @@ func (t *Table) Knows(s Section, name string) bool {
 }
 
 // IsShowable reports whether the value of a setting is known to be harmless, so that reports and recordings may repeat it. That needs
-// the exact name, because plug-ins keep their credentials in open families such as confluent.*. Of those, numbers and switches are shown.
+// the exact name, because plug-ins keep their credentials in open families such as confluent.*. Of those, only switches are shown.
 func (t *Table) IsShowable(name, value string) bool {
 	switch {
 	case credential.IsSetting(name, value):
@@ -46,17 +45,19 @@ func (t *Table) IsShowable(name, value string) bool {
 		return true
 	case t.AccessFamily(name) != "":
 		return false
+	case slices.Contains(t.InFamilies, name):
+		return true
 	}
 
+	isSwitch := value == "true" || value == "false"
 	for s := range NumSections {
-		if t.Idle.Has(s, name) && (numberOrSwitch.MatchString(value) || slices.Contains(t.Idle.Words(s), name)) {
+		isListed := slices.Contains(t.Idle.Words(s), name) || slices.Contains(t.Harmless.Words(s), name+"="+value)
+		if isListed || (isSwitch && t.Idle.Has(s, name)) {
 			return true
 		}
 	}
 	return false
 }
-
-var numberOrSwitch = lazyregexp.New(`^(-?[\d.]+|true|false)$`)
 
 // Unsimulated reports whether a setting has no effect here, although that value can change the outcome on a real
 // cluster. It is true of a name that the table does not know.

@@ -148,6 +148,8 @@ type Table struct {
 	Topology      []Setting
 	// Idle are the other settings of the manual. They change nothing here, and who writes one is told so.
 	Idle Names
+	// InFamilies are the settings that the manual names, and that Idle covers only by a word with a *.
+	InFamilies []string
 	// Harmless are those of Idle, and of the Settings without Effect, that change no outcome on a real cluster either.
 	// NAME=VALUE stands for a setting that is harmless with that value only.
 	Harmless Names

@@ -74,7 +74,7 @@ func TestCaveatsNameOnlyWhatCanChangeTheOutcome(t *testing.T) {
 		`kafka: {version: "4.1", broker: {confluent.tier.s3.secret: hunter2}}`: {"confluent.tier.s3.secret is" + behaviour},
 		`rocketmq: {broker: {brokerIP1: 172.17.0.2, storePathRootDir: /s, brokerPermission: 4}}`: {
 			"brokerPermission=4 is" + behaviour, "brokerIP1 is" + access},
-		`rocketmq: {broker: {transactionOfTomorrow: 1}}`:             {"transactionOfTomorrow=1 is" + behaviour},
+		`rocketmq: {broker: {transactionOfTomorrow: 1}}`:             {"transactionOfTomorrow is" + behaviour},
 		`rabbitmq: {broker: {log.file: a, default_pass: hunter2}}`:   {"default_pass is" + access},
 		`rabbitmq: {notSimulated: [ssl_*, raft.wal_max_size_bytes]}`: {"raft.wal_max_size_bytes is" + behaviour, "ssl_* is" + access},
 	} {

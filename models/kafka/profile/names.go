@@ -48,7 +48,9 @@ func addIdle(t *models.Table) {
 		if t.Find(s.section, s.name) != nil {
 			continue
 		}
-		if t.Instead[s.name] == "" && !undeclared.Has(s.section, s.name) {
+		if undeclared.Has(s.section, s.name) {
+			t.InFamilies = append(t.InFamilies, s.name)
+		} else if t.Instead[s.name] == "" {
 			t.Idle[s.section] += " " + s.name
 		}
 		if s.until != "" {
