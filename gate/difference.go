@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/base/credential"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/result"
 )
@@ -69,21 +70,47 @@ func differences(base, now *result.File, b, n *result.Result) (out []Difference,
 			known = false
 			return
 		}
-		all := maps.Clone(was)
-		maps.Copy(all, is)
 		before, after := entries(was), entries(is)
-		for _, key := range slices.Sorted(maps.Keys(all)) {
+		for _, key := range slices.Sorted(maps.Keys(merged(was, is))) {
 			if entry := entryOf(key); was[key] != is[key] {
 				whole := (before[entry] == nil) != (after[entry] == nil)
 				out = append(out, Difference{Scenario: b.Scenario, Key: prefix + key, Base: was[key], New: is[key], ofWholeEntry: whole})
 			}
 		}
 	}
-	was, is := base.ScenarioNamed(b.Scenario).Keys, now.ScenarioNamed(b.Scenario).Keys
-	was, renamed := followRenames(b.Scenario, was, is)
+	old, fresh := base.ScenarioNamed(b.Scenario), now.ScenarioNamed(b.Scenario)
+	is := merged(fresh.Keys, fresh.HiddenKeys)
+	was, renamed := followRenames(b.Scenario, merged(old.Keys, old.HiddenKeys), is)
 	add("", was, is)
+	hidden := merged(old.HiddenKeys, fresh.HiddenKeys)
+	for i := range out {
+		out[i].hideValues(hidden)
+	}
+
 	add(withoutState(b.System)+".", settings(b, n), settings(n, b))
 	return append(renamed, out...), known
+}
+
+// merged returns the keys of two maps. The second wins.
+func merged(a, b map[string]string) map[string]string {
+	out := map[string]string{}
+	maps.Copy(out, a)
+	maps.Copy(out, b)
+	return out
+}
+
+// hideValues hides both values if the setting is that of a hidden key. The keys themselves can differ, since a stream can be renamed.
+func (d *Difference) hideValues(hidden map[string]string) {
+	isSameSetting := func(key string) bool { return credential.SettingAt(key) == credential.SettingAt(d.Key) }
+	if !slices.ContainsFunc(slices.Sorted(maps.Keys(hidden)), isSameSetting) {
+		return
+	}
+
+	for _, value := range []*string{&d.Base, &d.New} {
+		if *value != "" {
+			*value = credential.Hidden
+		}
+	}
 }
 
 // withoutState is the system of a result. A result of capacity is named SYSTEM/STATE.

@@ -196,10 +196,13 @@ func ownDifferences(base, now *result.File, b, n *result.Result) []Difference {
 	keys, _ := differences(base, now, b, n)
 	zones := renamedZones(keys)
 	return slices.DeleteFunc(keys, func(d Difference) bool {
+		owner, _, _ := strings.Cut(d.Key, ".")
+		if isHidden(d.Base, d.New) { // neither its two values nor the digest tell anything
+			return slices.Contains(others, owner)
+		}
 		if d.isRename() || zones.Replace(d.Base) == d.New || d.spellsDefault(b, n) {
 			return true
 		}
-		owner, _, _ := strings.Cut(d.Key, ".")
 		// The digest covers every key that has an effect, so with equal digests only the system's idle settings can matter.
 		return slices.Contains(others, owner) || (b.Digest == n.Digest && !d.ofSystem(b))
 	})

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"io"
 
+	"github.com/mqsim/mqsim/internal/base/credential"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/textfile"
 )
@@ -46,7 +47,7 @@ func Read(name string, data []byte) (*File, error) {
 	}
 	f.Checksum = ""
 	MakePlain(f)
-	f.Redact()
+	f.Redact(credential.HideNothing)
 	for i, r := range f.Results {
 		if err := r.check(); err != nil {
 			return nil, i18n.Errorf("%s: results[%d]: %w", name, i, err)

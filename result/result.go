@@ -70,8 +70,10 @@ type Scenario struct {
 	Case *Case `json:"case,omitempty"`
 	// OnRequest has the full names of the parent's cases that run only when they are named, whether or not they have run.
 	OnRequest []string `json:"on_request,omitempty"`
-	// HadCredentials says that File.Redact has removed some of Keys. The digests of the results may depend on their values.
+	// HadCredentials says that File.Redact has removed or hidden some of Keys. The digests of the results may depend on their values.
 	HadCredentials bool `json:"-"`
+	// HiddenKeys are the values that Keys withhold, other than credentials. They are set only for a comparison, and are never shown or stored.
+	HiddenKeys map[string]string `json:"-"`
 }
 
 // Case says which case of which scenario has run. A case has no results for the systems that it does not apply to.

@@ -24,7 +24,6 @@ import (
 	"time"
 
 	"github.com/mqsim/mqsim"
-	"github.com/mqsim/mqsim/internal/base/credential"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/models"
@@ -368,7 +367,7 @@ func check(jobs []job, done []*judged) {
 
 // collect puts the results into the order of scenario, system, seed.
 func collect(opt Options, jobs []job, done []*judged) *result.File {
-	f := &result.File{Schema: result.Schema, Version: result.Version, Engine: mqsim.Engine(), Set: credential.RedactArguments(opt.Set),
+	f := &result.File{Schema: result.Schema, Version: result.Version, Engine: mqsim.Engine(), Set: scenarios.HideArguments(opt.Set),
 		Systems: opt.Systems, Results: []*result.Result{}}
 	for _, sc := range opt.Scenarios {
 		if n := len(f.Scenarios); n == 0 || sc.Variant == "" || f.Scenarios[n-1].Name != sc.Name {

@@ -5,7 +5,6 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/base/credential"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/models/workload"
@@ -28,7 +27,7 @@ func WhatIf(ctx context.Context, before, after *scenarios.Scenario, opt Options,
 	}
 
 	out := &result.WhatIf{
-		Schema: result.WhatIfSchema, Version: result.Version, Scenario: before.Name, Change: credential.RedactArguments(change),
+		Schema: result.WhatIfSchema, Version: result.Version, Scenario: before.Name, Change: scenarios.HideArguments(change),
 		Verdict: runs.Worst(), Pairs: []result.WhatIfPair{}, Before: new(result.File), After: runs,
 	}
 	for _, name := range changed {

@@ -101,14 +101,37 @@ func TestAMalformedVariationQuotesNoCredential(t *testing.T) {
 }
 
 func TestOnlyAHarmlessValueIsRepeated(t *testing.T) {
-	const broker = "{ssl.keystore.pwd: hunter2, confluent.tier.pwd: hunter2, confluent.tier.threads: 4, compression.type: lz4}"
+	const broker = "{ssl.keystore.pwd: hunter2, confluent.tier.pwd: hunter2, confluent.tier.pin: 7345, confluent.tier.on: true, compression.type: lz4}"
 	text := []byte(zoned + `systems: {kafka: {version: "4.1", broker: ` + broker + `, hosts: {broker-1: {confluent.own.pwd: hunter2}}}}`)
 	s, problems := Load("s.yaml", text)
 	require.Empty(t, problems.String())
 
-	assert.NotContains(t, fmt.Sprint(s.Keys(), s.Caveats(s.Systems[0])), "hunter2")
+	assert.NotRegexp(t, "hunter2|7345", fmt.Sprint(s.Keys(), s.Caveats(s.Systems[0]), s.Canonical("kafka"), string(WithoutHiddenValues(text))))
 	assert.Subset(t, s.Keys(), map[string]string{
-		"kafka.broker.confluent.tier.pwd": "…", "kafka.broker.confluent.tier.threads": "4", "kafka.broker.compression.type": "lz4",
+		"kafka.broker.confluent.tier.pwd": "…", "kafka.broker.confluent.tier.on": "true", "kafka.broker.compression.type": "lz4",
 	})
 	assert.Contains(t, string(WithoutCredentials(text)), "ssl.keystore.pwd: REDACTED")
+}
+
+func TestAnArgumentKeepsOnlyHarmlessValues(t *testing.T) {
+	for argument, want := range map[string]string{
+		"kafka.broker.confluent.pin=7345":                     "kafka.broker.confluent.pin=…",
+		"kafka.hosts.broker-1.confluent.host=10.0.0.1":        "kafka.hosts.broker-1.confluent.host=…",
+		"kafka.broker={confluent.pin: a, max.connections: 5}": "kafka.broker={confluent.pin: …, max.connections: 5}",
+		"kafka.broker.ssl.key.password=a":                     "kafka.broker.ssl.key.password=REDACTED",
+	} {
+		assert.Equal(t, []string{want}, HideArguments([]string{argument}))
+	}
+
+	kept := []string{
+		"kafka.broker.confluent.pin=null", "kafka.broker.log.retention.ms=5", "kafka.broker.max.connections=5", "streams[0].producers[0].rate=5",
+		"rabbitmq.broker.cluster_formation.node_type=disc", "kafka.producer={acks:  1}", "duration=[", "seed",
+	}
+	assert.Equal(t, kept, HideArguments(kept))
+}
+
+func TestTheLibraryHasNoHiddenValue(t *testing.T) {
+	for _, e := range Library() {
+		assert.Equal(t, string(e.Data), string(WithoutHiddenValues(e.Data)), e.Name)
+	}
 }

@@ -17,7 +17,7 @@ import (
 
 // Digest is the sha256, in hex, of the canonical scenario of one system: everything that shapes its
 // run except the seed, and nothing else. Words for readers (title, lesson, because), expectations,
-// credentials, comments, the order of settings and the way a value is written (60s or 1m) do not count. "" if
+// credentials and hidden values, comments, the order of settings and the way a value is written (60s or 1m) do not count. "" if
 // there is no such system.
 func (s *Scenario) Digest(system string) string {
 	text := s.Canonical(system)
@@ -74,7 +74,7 @@ func canon(b *strings.Builder, path string, v reflect.Value) {
 	case settingsType:
 		var lines []string
 		for _, e := range v.Interface().(models.Settings) {
-			if e.Value != credential.Redacted {
+			if e.Value != credential.Redacted && !IsHidden(e.Name, e.Value) {
 				lines = append(lines, fmt.Sprintf("%s.%s=%q\n", path, e.Name, e.Value))
 			}
 		}

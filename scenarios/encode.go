@@ -27,8 +27,9 @@ func WithoutCredentials(data []byte) []byte {
 }
 
 // encode returns the tree of a scenario as a file.
-func (n *node) encode() []byte {
-	doc := n.withoutOwnKeys("").document()
+func (n *node) encode() []byte { return encodeDocument(n.withoutOwnKeys("").document()) }
+
+func encodeDocument(doc *yaml.Node) []byte {
 	doc.Style = 0
 	for _, key := range []string{"systems", "streams", "setup", "faults", "operations", "expect"} {
 		if below := member(doc, key); below != nil {

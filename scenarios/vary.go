@@ -16,10 +16,10 @@ const maxValues = 50
 func ParseVariation(text string) (*result.Variation, error) {
 	path, list, _ := strings.Cut(result.Plain(text), "=")
 	v := &result.Variation{Path: path, Values: splitValues(list)}
-	v.Redact()
+	v.Redact(IsHidden)
 	switch {
 	case path == "" || len(v.Values) < 2 || len(v.Values) > maxValues || slices.Contains(v.Values, ""):
-		shown := credential.RedactMessage(credential.RedactArgument(text)) // the path can be wrong too
+		shown := credential.RedactMessage(credential.Rule(IsHidden).HideArgument(text)) // the path can be wrong too
 		return nil, i18n.Errorf("--vary %s: expected PATH=A,B,C with 2 to %d values", quoted(shown), maxValues)
 	case path == "seed" || path == "name":
 		return nil, i18n.Errorf("--vary: %s identifies a run and cannot be varied; for several seeds, use --seeds", path)

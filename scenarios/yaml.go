@@ -46,6 +46,8 @@ type node struct {
 	items []*node
 	pairs []pair // in order of appearance, merged ones last
 	at    models.Pos
+
+	withheld string // see credential.Withheld
 }
 
 type pair struct {
@@ -228,6 +230,7 @@ func (p *parser) convert(n *yaml.Node, depth int, path string) *node {
 		out.kind, out.text = scalar, result.PlainLines(n.Value)
 		out.plain = n.Style&(yaml.SingleQuotedStyle|yaml.DoubleQuotedStyle|yaml.LiteralStyle|yaml.FoldedStyle) == 0
 		out.null = out.plain && n.Tag == "!!null"
+		out.withheld = credential.Withheld(n)
 	case yaml.SequenceNode:
 		out.kind = list
 		p.enter(n)

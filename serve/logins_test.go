@@ -152,7 +152,7 @@ func TestARecordingHasNoSensitiveKafkaSetting(t *testing.T) {
 		}})
 		c.ask(&kmsg.IncrementalAlterConfigsRequest{Resources: []kmsg.IncrementalAlterConfigsRequestResource{
 			{ResourceType: broker, ResourceName: "1", Configs: []kmsg.IncrementalAlterConfigsRequestResourceConfig{
-				{Name: password, Value: new("hunter2-b")}, {Name: "log.retention.ms", Value: new("7654321")},
+				{Name: password, Value: new("hunter2-b")}, {Name: "log.retention.ms", Value: new("7654321")}, {Name: "confluent.pin", Value: new("7345012398")},
 			}},
 		}})
 		c.ask(&kmsg.CreateTopicsRequest{Version: 5, Topics: []kmsg.CreateTopicsRequestTopic{
@@ -166,6 +166,7 @@ func TestARecordingHasNoSensitiveKafkaSetting(t *testing.T) {
 		c.ask(&kmsg.MetadataRequest{Version: 4})
 	})
 	assert.Contains(t, recording, "7654321")
+	assert.NotContains(t, recording, "7345012398")
 }
 
 func TestARecordingHasNoSensitiveRocketMQSetting(t *testing.T) {
@@ -174,7 +175,7 @@ func TestARecordingHasNoSensitiveRocketMQSetting(t *testing.T) {
 		c := dial(t, addresses[len(addresses)-1])
 		for _, q := range [][2]string{
 			{"25", "objectStoreSecretKey=hunter2\nsocksProxyConfig=hunter2\n# hunter2\nmyPwd hunter2\n"}, {"25", "syncFlushTimeout=7654\n"},
-			{"25", "enablePropertyFilter=true\nautoCreateSubscriptionGroup=false\n"}, {"3001", `{"password":"hunter2"}`},
+			{"25", "enablePropertyFilter=true\nautoCreateSubscriptionGroup=false\n"}, {"25", "timerPrecisionMs=7345\n"}, {"3001", `{"password":"hunter2"}`},
 		} {
 			header := `{"code":` + q[0] + `,"language":"GO"}`
 			_, ok := c.exchangeFrames(append(binary.BigEndian.AppendUint32(nil, uint32(len(header))), header+q[1]...))
@@ -205,4 +206,11 @@ func TestAFaultLeavesNoPassword(t *testing.T) {
 		require.Error(t, s.Order(Command{Do: "restart", Hosts: []string{"broker-1"}, With: map[string]string{"password": "hunter2"}}))
 		require.NoError(t, order("restart broker-1 at=1h name=bypass settings.ssl.key.password=hunter2"))
 	})
+}
+
+func TestARecordingHasNoHiddenValueOfItsScenario(t *testing.T) {
+	h := &head{Text: "systems: {kafka: {broker: {confluent.pin: hunter2}}}", Set: []string{"kafka.broker.confluent.id=hunter2"}}
+	recorded := h.redact()
+	assert.Contains(t, recorded.Text, "confluent.pin: …")
+	assert.Equal(t, []string{"kafka.broker.confluent.id=…"}, recorded.Set)
 }

@@ -51,10 +51,10 @@ type head struct {
 	Topics    map[string]string `json:"topics,omitempty"` // the real names of streams of the scenario; see streamName
 }
 
-// redact returns the head as it is recorded, without credentials.
+// redact returns the head as it is recorded, without credentials and hidden values.
 func (h *head) redact() *head {
 	out := *h
-	out.Text, out.Set = string(scenarios.WithoutCredentials([]byte(h.Text))), credential.RedactArguments(h.Set)
+	out.Text, out.Set = string(scenarios.WithoutHiddenValues([]byte(h.Text))), scenarios.HideArguments(h.Set)
 	out.Users = maps.Clone(h.Users)
 	for user := range out.Users { //mqsim:unordered each for itself
 		out.Users[user] = credential.Redacted

@@ -8,6 +8,7 @@ import (
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/textfile"
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/scenarios"
 )
 
 // Schema is the value of the key "schema" of a report in JSON.
@@ -210,7 +211,7 @@ func (r *Report) Results() *result.File {
 			f.Results = append(f.Results, res)
 		}
 	}
-	f.Redact()
+	f.Redact(scenarios.IsHidden)
 	return f
 }
 

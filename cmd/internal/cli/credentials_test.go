@@ -26,6 +26,7 @@ import (
 const (
 	planted    = "hunter2"
 	setPlanted = " --set kafka.consumer.ssl.key.password=hunter2-set"
+	setHidden  = " --set kafka.consumer.security.protocol=hunter2-hidden"
 )
 
 // enterPlanted copies testdata/credentials to a new working directory, and returns the scenario.
@@ -67,7 +68,7 @@ func TestNoOutputHasACredential(t *testing.T) {
 		"wrong.yaml":  strings.Replace(weakened, "acks: 1", "acks: 2", 1),
 	}.Write(t, ".")
 
-	const quickly = " --advice=off --other-seeds 0"
+	const quickly, setPlanted = " --advice=off --other-seeds 0", setPlanted + setHidden
 	results := report.FormatNames()
 	commands := []string{
 		"validate orders.yaml", "show orders.yaml", "show cases.yaml --case one", "run cases.yaml -f json" + quickly,
@@ -75,6 +76,7 @@ func TestNoOutputHasACredential(t *testing.T) {
 		"run orders.yaml --set kafka.consumer={ssl.key.password:\thunter2}" + quickly,
 		"run orders.yaml --what-if kafka.producer.acks=all --what-if kafka.broker.ssl.key.password=hunter2 --out json=out/what-if",
 		"run orders.yaml --vary kafka.broker.ssl.key.password=hunter2-a,hunter2-b --out html=out/vary" + quickly,
+		"run orders.yaml --vary kafka.broker.confluent.own.pin=hunter2-a,hunter2-b --out json=out/vary-hidden" + quickly,
 		"trace orders.yaml --message p0-1" + setPlanted,
 		"report 0.7.0-result.json -v" + writeAll("report", results), "report 0.7.0-baseline.json -f json",
 		"replay 0.7.0.mqsim" + writeAll("replay", results),
@@ -168,5 +170,53 @@ func TestAChangeShowsOnlyHarmlessValues(t *testing.T) {
 		require.Equal(t, codeFail, code, printed)
 		assert.NotRegexp(t, `hunter2|\b734[12]\b|SASL_SSL`, printed, format)
 		assert.Contains(t, printed, "5000", format)
+	}
+}
+
+func TestAChangeOfAHiddenValueInAScenarioIsNamed(t *testing.T) {
+	start := files{"k.yaml": `name: k
+duration: 2s
+maxOtherSeeds: 1
+disk: {bandwidth: 100kB}
+streams: [{name: a, producers: [{rate: 5, ssl.protocol: hunter2-stream}], consumers: [{count: 1}]}]
+systems:
+  kafka:
+    version: "4.1"
+    broker: {authorizer.class.name: hunter2-class, confluent.own.pin: hunter2-pin, ssl.key.password: hunter2-password, ssl.provider: hunter2}
+    producer: {security.protocol: hunter2-protocol}
+`}
+	t.Chdir(filetree.NewRepository(t, start))
+
+	for _, c := range []struct{ old, new, told string }{
+		{"-stream", "-new", "streams.a.producers[0].ssl.protocol has changed"},
+		{"-class", "-new", "kafka.broker.authorizer.class.name has changed"},
+		{"-pin", "-new", "kafka.broker.confluent.own.pin has changed"},
+		{"-protocol", "-new", "kafka.producer.security.protocol has changed"},
+		{"ssl.provider", "ssl.client.auth: hunter2, ssl.provider", "kafka.broker.ssl.client.auth is new"},
+		{"-password", "-new", ""},
+	} {
+		start.Replacing(c.old, c.new).Write(t, ".")
+		stored := filepath.Join(t.TempDir(), "comparison.json")
+		code, printed := runOnGitHub("compare", "--against", "HEAD", "k.yaml", "--fail-on-unsimulated", "--out", "json="+stored)
+		assert.NotContains(t, printed+read(stored), planted)
+		if c.told == "" {
+			assert.Equal(t, codeOK, code, printed)
+			continue
+		}
+		assert.NotEqual(t, codeOK, code, printed)
+		assert.Contains(t, strings.Join(strings.Fields(printed), " "), c.told+": not simulated")
+	}
+}
+
+func TestAHiddenValueOfAnOldBaselineIsNoChange(t *testing.T) {
+	enterPlanted(t)
+	code, printed := runOnGitHub("run", "hidden.yaml", "--other-seeds", "0", "-f", "baseline", "-o", "new.json")
+	require.Equal(t, codeOK, code, printed)
+
+	for _, command := range []string{"compare 0.8.0-hidden.json new.json -f json", "report 0.8.0-hidden.json -f json"} {
+		code, printed = runOnGitHub(strings.Fields(command)...)
+		assert.Equal(t, codeOK, code, printed)
+		assert.NotContains(t, printed, planted)
+		assert.NotContains(t, printed, `"key": "kafka.`)
 	}
 }

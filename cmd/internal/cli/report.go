@@ -17,6 +17,7 @@ import (
 	"github.com/mqsim/mqsim/internal/base/textfile"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/scenarios"
 )
 
 // rendering are the flags of every command that renders a result.
@@ -124,7 +125,7 @@ func (a *app) reportCommand() *cobra.Command {
 const maxResult = 512 << 20
 
 // readResult reads a result file; - is standard input.
-func readResult(path string) (*result.File, error) { return readResultWith(path, result.Read) }
+func readResult(path string) (*result.File, error) { return readResultWith(path, scenarios.ReadResult) }
 
 func readResultWith[T any](path string, decode func(name string, data []byte) (*T, error)) (*T, error) {
 	in := os.Stdin

@@ -9,7 +9,6 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/mqsim/mqsim/internal/base/credential"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/lazyregexp"
 	"github.com/mqsim/mqsim/result"
@@ -93,12 +92,12 @@ func newRoot(a *app) *cobra.Command {
 	return root
 }
 
-// redactSettings removes the credentials from the flags that change settings, since reports and errors repeat their arguments.
+// redactSettings removes credentials and hidden values from the flags that change settings, since reports and errors repeat their arguments.
 func redactSettings(flags *pflag.FlagSet) {
 	flags.Visit(func(f *pflag.Flag) {
 		list, isList := f.Value.(pflag.SliceValue)
 		if isList && (f.Name == "set" || f.Name == "what-if") {
-			_ = list.Replace(credential.RedactArguments(list.GetSlice())) // any text is a valid argument
+			_ = list.Replace(scenarios.HideArguments(list.GetSlice())) // any text is a valid argument
 		}
 	})
 }

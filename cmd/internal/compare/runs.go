@@ -3,6 +3,7 @@ package compare
 import (
 	"bytes"
 	"context"
+	"maps"
 	"slices"
 
 	"github.com/mqsim/mqsim/gate"
@@ -31,7 +32,8 @@ func (ch *Change) compareRuns(ctx context.Context) (*gate.Comparison, *result.Fi
 			}
 		}
 		keepSeeds(base.scenarios[i], is)
-		equal[is.Name] = bytes.Equal(base.scenarios[i].Entry().Data, is.Entry().Data)
+		was := base.scenarios[i]
+		equal[is.Name] = bytes.Equal(was.Entry().Data, is.Entry().Data) && maps.Equal(was.HiddenKeys(), is.HiddenKeys())
 		needsSeeds := !equal[is.Name] || is.HasChecks() // to compare them, or to meet the checks on each
 		if !needsSeeds && ch.opt.writesOnly("table", "json", "verdict-markdown") {
 			is.MaxOtherSeeds = scenarios.NoOtherSeeds
@@ -57,7 +59,19 @@ func (ch *Change) compareRuns(ctx context.Context) (*gate.Comparison, *result.Fi
 	for i := range changed.Scenarios {
 		changed.Scenarios[i].OnRequest = nil
 	}
+	addHiddenKeys(baseRuns, base)
+	addHiddenKeys(&changed, now)
 	return gate.Compare(baseRuns, &changed, ch.opt.Budgets, true), runs, nil
+}
+
+// addHiddenKeys lets the gate tell whether a value has changed that results do not have.
+func addHiddenKeys(runs *result.File, s *side) {
+	for i := range runs.Scenarios {
+		ran := &runs.Scenarios[i]
+		if k := slices.IndexFunc(s.scenarios, func(sc *scenarios.Scenario) bool { return sc.Name == ran.Name }); k >= 0 {
+			ran.HiddenKeys = s.scenarios[k].HiddenKeys()
+		}
+	}
 }
 
 // keepSeeds raises the limit of a scenario's other seeds to that of the revision, since fewer seeds could hide what its change does.

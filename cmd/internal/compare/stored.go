@@ -9,6 +9,7 @@ import (
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/scenarios"
 )
 
 // StoredOptions describe a comparison of stored files.
@@ -41,7 +42,7 @@ func Decode(name string, data []byte) (*File, error) {
 	case r != nil:
 		return &File{results: r.Results(), command: "capacity"}, nil
 	}
-	results, err := result.Read(name, data)
+	results, err := scenarios.ReadResult(name, data)
 	return &File{results: results, command: "run"}, err
 }
 

@@ -83,9 +83,24 @@ func SettingAt(path string) string {
 // RedactYAML replaces the credentials in a scenario, or in its value at a path. It reports whether there were any. An anchor outside
 // the settings keeps its value, but no setting refers to it any more.
 func RedactYAML(n *yaml.Node, path string) bool {
-	r := redactor{visited: map[visit]bool{}}
+	return replaceYAML(n, path, IsSetting, Redacted)
+}
+
+// replaceYAML puts a mark in the place of the values that a rule covers, and reports whether there were any.
+func replaceYAML(n *yaml.Node, path string, covers Rule, mark string) bool {
+	r := redactor{covers: covers, mark: mark, visited: map[visit]bool{}}
 	r.walk(n, placeAt(path))
 	return r.found
+}
+
+// Withheld returns the value that RedactYAML has replaced by a scalar, if that was only because of the setting's family. It is for
+// telling whether the setting has changed, and must not be shown or stored.
+func Withheld(n *yaml.Node) string {
+	if n.Alias == nil {
+		return ""
+	}
+	text, _ := textOf(n.Alias)
+	return text
 }
 
 // RedactArgument returns an argument PATH=VALUE of --set without its credentials.
@@ -104,25 +119,22 @@ func RedactArgument(argument string) string {
 	case !isYAML || IsAt(path, ""):
 		return path + "=" + Redacted
 	case RedactYAML(document.Content[0], path):
-		document.Content[0].Style = yaml.FlowStyle
-		text, _ := yaml.Marshal(&document) // it was read from YAML
-		return path + "=" + strings.TrimSpace(string(text))
+		return path + "=" + writeInline(document.Content[0])
 	case IsAt(path, value):
 		return path + "=" + Redacted
 	}
 	return argument
 }
 
-// RedactArguments is RedactArgument for a list, of which it returns a copy.
-func RedactArguments(arguments []string) []string {
-	out := slices.Clone(arguments)
-	for i, argument := range out {
-		out[i] = RedactArgument(argument)
-	}
-	return out
+func writeInline(n *yaml.Node) string {
+	n.Style = yaml.FlowStyle
+	text, _ := yaml.Marshal(n) // it was read from YAML
+	return strings.TrimSpace(string(text))
 }
 
 type redactor struct {
+	covers  Rule
+	mark    string
 	visited map[visit]bool // aliases can form cycles, and multiply a node
 	found   bool
 }
@@ -160,8 +172,11 @@ func (r *redactor) walk(n *yaml.Node, at place) {
 		case at == inLanguage && strings.HasPrefix(key.Value, "x-"): // its anchors are visited where they are used
 		case at != inSettings || !isValue:
 			r.walk(value, at.below(key.Value))
-		case IsSetting(key.Value, text):
-			n.Content[i+1] = &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: Redacted, Line: value.Line, Column: value.Column}
+		case r.covers(key.Value, text):
+			n.Content[i+1] = &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: r.mark, Line: value.Line, Column: value.Column}
+			if !Is(key.Value, text) {
+				n.Content[i+1].Alias = resolve(value) // for Withheld; a scalar has no other use for the field
+			}
 			r.found = true
 		}
 	}
