@@ -38,7 +38,7 @@ seeds:
 
 # After a change that is meant to change results.
 baseline:
-	go run ./cmd/mqsim run -k '*' --case '*' -q --other-seeds 0 -f baseline -o runner/testdata/library-baseline.json
+	go run ./cmd/mqsim run -k '*' --case '*' -q --other-seeds 0 --force -f baseline -o runner/testdata/library-baseline.json
 
 # Records the animations of both READMEs. It needs Chromium and a Chinese font.
 animation:
