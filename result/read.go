@@ -45,13 +45,13 @@ func Read(name string, data []byte) (*File, error) {
 		}
 		return nil, err
 	}
-	f.Checksum = ""
 	MakePlain(f)
 	f.Redact(credential.HideNothing)
 	for i, r := range f.Results {
 		if err := r.check(); err != nil {
 			return nil, i18n.Errorf("%s: results[%d]: %w", name, i, err)
 		}
+		r.Checksum = ""
 	}
 	return f, nil
 }

@@ -41,8 +41,6 @@ type File struct {
 	Verdict Verdict `json:"verdict,omitempty"`
 	// Results stand in order of scenario, system, seed.
 	Results []*Result `json:"results"`
-	// Checksum marks the file of a baseline as unedited. Read drops it.
-	Checksum string `json:"mqsim_checksum,omitempty"`
 }
 
 // Incomplete counts the runs that came to their end, of all that were wanted. What is known of others is INVALID, or missing.
@@ -248,6 +246,8 @@ type Result struct {
 	Fidelity   []string `json:"fidelity"`
 	FidelityZH []string `json:"fidelity_zh,omitempty"` // Fidelity in Chinese
 	TraceHash  string   `json:"trace_hash"`
+	// Checksum marks the entry of a baseline's file as unedited. Read drops it.
+	Checksum string `json:"mqsim_checksum,omitempty"`
 	// Probes are the rare branches of the engine that the run reached. Sweeps collect them.
 	Probes []string `json:"-"`
 	// Files are files of the simulated disks at the end of the run, by HOST/diskN/PATH; nil unless asked for.

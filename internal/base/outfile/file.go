@@ -2,7 +2,6 @@ package outfile
 
 import (
 	"cmp"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -15,7 +14,6 @@ import (
 	"syscall"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/base/textfile"
 )
 
 // File is a planned output. What is written lies beside its place until Close, so that a crash, a full disk or an
@@ -40,26 +38,6 @@ func (f *File) checkMark() error {
 		return i18n.Errorf("the file exists; use --force to overwrite it")
 	}
 	return i18n.Errorf("the file exists and is not an unchanged mqsim output of type %s; choose another file, or overwrite it with --force", f.kind)
-}
-
-// CheckScenarios refuses to replace a baseline that has none of the scenarios of the new one.
-func (f *File) CheckScenarios(names []string) error {
-	if f.kind != Baseline || f.forced || f.info == nil || f.stream() {
-		return nil
-	}
-
-	var old struct{ Results []struct{ Scenario string } }
-	data, _ := os.ReadFile(f.path)
-	_ = json.Unmarshal(textfile.Decode(data), &old) // checkMark has accepted the file, so it is empty if this fails
-	for _, r := range old.Results {
-		if slices.Contains(names, r.Scenario) {
-			return nil
-		}
-	}
-	if len(old.Results) == 0 {
-		return nil
-	}
-	return i18n.Errorf("%s: the file is the baseline of another scenario, %q; choose another file, or overwrite it with --force", f, old.Results[0].Scenario)
 }
 
 // checkMarkAgain is checkMark for a file that was created or changed while the command ran.

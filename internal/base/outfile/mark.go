@@ -33,12 +33,6 @@ const (
 	SweepResults Kind = "mqsim.sweep/v1"
 )
 
-// Baseline is a result that users commit, and may annotate. One from before 0.9.0, or from standard output, has only the schema of results.
-const (
-	Baseline       Kind = "baseline"
-	baselineSchema Kind = "mqsim.result/v1"
-)
-
 // syntax is how a format holds a checksum that its readers ignore.
 type syntax struct {
 	before, after string // the text around the digits
@@ -53,7 +47,6 @@ var (
 
 // checksums has the formats that a schema does not mark.
 var checksums = map[Kind]syntax{
-	Baseline:           {before: ",\n \"mqsim_checksum\": \"", after: `"`, inObject: true},
 	"table":            {before: "\nmqsim checksum ", after: "\n"},
 	"bench":            hashComment,
 	"trace":            hashComment,
@@ -75,6 +68,9 @@ const tailSize = 256
 
 // mark adds the checksum to a complete file, if its kind has one.
 func (k Kind) mark(f *os.File) error {
+	if k == Baseline {
+		return markRuns(f)
+	}
 	s, hasChecksum := checksums[k]
 	if !hasChecksum {
 		return nil
@@ -168,9 +164,14 @@ func (k Kind) isMarked(path string) bool {
 	defer func() { _ = f.Close() }()
 
 	if s, hasChecksum := checksums[k]; hasChecksum {
-		return k.matchesChecksum(f, s) || (k == Baseline && baselineSchema.matchesSchema(f))
+		return k.matchesChecksum(f, s)
 	}
-	if k == Recording {
+	switch k {
+	case Baseline:
+		return resultSchema.matchesSchema(f) && !readResults(path).isEdited()
+	case resultSchema:
+		return k.matchesSchema(f) && !readResults(path).isBaseline()
+	case Recording:
 		line, err := bufio.NewReader(f).ReadSlice('\n')
 		return err == nil && string(line) == string(k)+"\n"
 	}
@@ -194,14 +195,11 @@ func (k Kind) matchesChecksum(f *os.File, s syntax) bool {
 	return err == nil && (matches(content) || matches(bytes.TrimSuffix(content, []byte("\n")))) // some formats have no final newline
 }
 
-// matchesSchema reports whether a file is a JSON document of the kind, with nothing after it. One with a checksum is judged by that.
+// matchesSchema reports whether a file is a JSON document of the kind, with nothing after it.
 func (k Kind) matchesSchema(f io.Reader) bool {
-	var document struct {
-		Schema, Title any
-		Checksum      any `json:"mqsim_checksum"`
-	}
+	var document struct{ Schema, Title any }
 	in := json.NewDecoder(textfile.NewReader(f))
-	if in.Decode(&document) != nil || document.Checksum != nil {
+	if in.Decode(&document) != nil {
 		return false
 	}
 	for k == SweepResults && in.More() {

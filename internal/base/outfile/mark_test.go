@@ -24,7 +24,6 @@ func put(t *testing.T, path string, kind Kind, text string) string {
 
 // marked has a sample of each format with a checksum, and its file, in which SUM stands for the digits.
 var marked = map[Kind]struct{ printed, written string }{
-	Baseline:           {"{\n \"results\": []\n}\n", "{\n \"results\": [],\n \"mqsim_checksum\": \"SUM\"\n}\n"},
 	"table":            {"lost 1\n", "lost 1\n\nmqsim checksum SUM\n"},
 	"bench":            {"BenchmarkA 1 2 B/s\n", "BenchmarkA 1 2 B/s\n# mqsim checksum SUM\n"},
 	"trace":            {"1\tn1\tnode-up\n", "1\tn1\tnode-up\n# mqsim checksum SUM\n"},
@@ -112,8 +111,6 @@ func TestSchemaAndHeaderAreMarks(t *testing.T) {
 		{"mqsim.result/v1", result + result, false},
 		{"mqsim.result/v1", `{"title": "mqsim.result/v1"}`, false},
 		{Baseline, result, true},
-		{Baseline, `{"schema": "mqsim.result/v1", "mqsim_checksum": "0"}`, false},
-		{"mqsim.result/v1", `{"schema": "mqsim.result/v1", "mqsim_checksum": "0"}`, false},
 		{SweepResults, sweep, true},
 		{SweepResults, sweep + "my notes\n", false},
 		{JSONSchema, `{"title": "mqsim scenario"}`, true},
