@@ -25,7 +25,8 @@ func storage(m *deployment.Machine, t *source.Tree, cluster, pool string) {
 		volumes = []*source.Tree{t}
 	}
 	namespace := m.Volumes[0]["namespace"]
-	m.Disks, m.Volumes, m.Sizes = len(volumes), nil, nil
+	m.Disks = len(volumes)
+	m.Volumes, m.Sizes = nil, nil
 	for _, v := range volumes {
 		size, _ := source.BytesOf(v.Str("size"))
 		switch v.Str("type") {
@@ -37,7 +38,9 @@ func storage(m *deployment.Machine, t *source.Tree, cluster, pool string) {
 			m.Volumes = append(m.Volumes, deployment.Volume{"Kafka": cluster, "namespace": namespace, "KafkaNodePool": pool, "id": id})
 			m.Sizes = append(m.Sizes, size)
 		}
-		m.Space = cmp.Or(m.Space, size)
+		if size > 0 { // partitions go to all volumes alike, so the smallest fills first
+			m.Space = min(cmp.Or(m.Space, size), size)
+		}
 		m.DiskClass = cmp.Or(m.DiskClass, v.Str("class"))
 	}
 }
