@@ -65,7 +65,8 @@ func (y *system) listSeeds() string {
 
 // throughputEntries are those of a benchmark. Less has to be better, so the sustainable rate is given as its reciprocal.
 func throughputEntries(s *section, y *system) []trackerEntry {
-	r, rate, p50 := y.medianRun(), y.statOfEverySeed("sustainable_throughput").median, y.statOfEverySeed("p50").median
+	r := y.medianRun()
+	rate, p50 := y.statOfEverySeed("sustainable_throughput").median, y.statOfEverySeed("p50").median
 	if r == nil || !isBenchmark(r) || rate <= 0 {
 		return nil
 	}

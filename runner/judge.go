@@ -49,7 +49,8 @@ func (d *judged) forget() {
 	if d.watched != nil {
 		discardSteps(d.watched)
 	}
-	d.first, d.findings, d.watched, d.reasonsOf = nil, nil, nil, nil
+	d.first, d.watched = nil, nil
+	d.findings, d.reasonsOf = nil, nil
 }
 
 // rename gives the system of a run another name.

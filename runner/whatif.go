@@ -32,7 +32,8 @@ func WhatIf(ctx context.Context, before, after *scenarios.Scenario, opt Options,
 	}
 	for _, name := range changed {
 		is := slices.DeleteFunc(slices.Clone(runs.Results), func(r *result.Result) bool { return r.System != name })
-		opt.Scenarios, opt.Systems, opt.OtherSeeds = []*scenarios.Scenario{before}, []string{name}, len(is[0].OtherRuns())
+		opt.Scenarios, opt.Systems = []*scenarios.Scenario{before}, []string{name}
+		opt.OtherSeeds = len(is[0].OtherRuns())
 		was, err := Judge(ctx, opt)
 		if err != nil {
 			return nil, err

@@ -83,7 +83,8 @@ func (p *plan) apply(set []string, target int) (*plan, []edit) {
 	next := *p
 	cluster := *p.Cluster
 	next.Cluster, next.kinds = &cluster, slices.Clone(p.kinds)
-	next.opt.Gate, next.opt.Seeds, next.opt.SeeksLoss = nil, 0, false // they concern the cluster as it is
+	next.opt.Gate, next.opt.Seeds = nil, 0 // they and the search for a loss concern the cluster as it is
+	next.opt.SeeksLoss = false
 	var edits []edit
 	for _, text := range set {
 		earlier := len(edits)

@@ -117,7 +117,8 @@ func computeSpace(s runner.Storage, scale float64) BrokerSpace {
 	fullest := slices.Index(sizes, slices.Max(sizes))
 	b := BrokerSpace{Host: s.Name, Growth: int64(growths[fullest]), Reserve: s.Reserve}
 	need := (sizes[fullest] + float64(s.Reserve)) * 100 / float64(s.UsablePercent)
-	if b.Unlimited = need >= math.MaxInt64; !b.Unlimited {
+	b.Unlimited = need >= math.MaxInt64
+	if !b.Unlimited {
 		b.Bytes = int64(need)
 	}
 	return b

@@ -153,7 +153,8 @@ func (a *app) audit(ctx context.Context, args []string, o *auditOptions) error {
 	}
 
 	opt := o.forAudit()
-	opt.Gate, opt.Open, opt.SeeksLoss = gate, reading.Open, true
+	opt.Gate, opt.Open = gate, reading.Open
+	opt.SeeksLoss = true
 	opt.Brief = !o.verbose && allIn(sinks, "table", "markdown")
 	if slices.ContainsFunc(sinks, func(s sink) bool { return s.format == "sarif" }) {
 		opt.Anchor = cmp.Or(o.anchor, audit.FindAnchor(args, found.Clusters, reading.Open))

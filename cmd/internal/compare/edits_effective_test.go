@@ -163,7 +163,8 @@ func TestWhatAServerGetsDecidesWhetherAnEditIsNamed(t *testing.T) {
 
 	for name, f := range map[string]format{"Compose": composeFormat, "brokers' files": brokerFormat, "bindings": bindingFormat} {
 		t.Run(name, func(t *testing.T) {
-			random, counts, was := rand.New(rand.NewPCG(3, 3)), map[string]int{}, f.start
+			random := rand.New(rand.NewPCG(3, 3))
+			counts, was := map[string]int{}, f.start
 			for step := range testflag.Size(80, 1000) {
 				if step%5 == 0 {
 					was = f.start

@@ -62,7 +62,8 @@ func (shared *Tracer) Trace(was, is *Cluster) (list []Edit) {
 }
 
 func (t *clusterTracer) traceAll() (list []Edit) {
-	before, after, written := t.listEntries(t.was), t.listEntries(t.is), newSides()
+	before, after := t.listEntries(t.was), t.listEntries(t.is)
+	written := newSides()
 	written.add(before, after)
 	lines, foreign := t.diffFiles(before, after)
 	changes, resolved := compareReceivers(t.was.origin.receivers, t.is.origin.receivers, written)

@@ -85,7 +85,8 @@ func runWithPageFiles(t *testing.T, input []byte, script string) []byte {
 	if node.Err != nil && os.Getenv("CI") != "true" {
 		t.Skip("the page's code runs in Node.js, which this machine lacks")
 	}
-	node.Dir, node.Stdin, node.Stderr = t.TempDir(), bytes.NewReader(input), t.Output()
+	node.Dir = t.TempDir()
+	node.Stdin, node.Stderr = bytes.NewReader(input), t.Output()
 	require.NoError(t, os.CopyFS(node.Dir, page.Files()))
 	require.NoError(t, os.WriteFile(node.Dir+"/package.json", []byte(`{"type": "module"}`), 0o600))
 
