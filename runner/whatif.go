@@ -30,6 +30,9 @@ func WhatIf(ctx context.Context, before, after *scenarios.Scenario, opt Options,
 		Schema: result.WhatIfSchema, Version: result.Version, Scenario: before.Name, Change: scenarios.HideArguments(change),
 		Verdict: runs.Worst(), Pairs: []result.WhatIfPair{}, Before: new(result.File), After: runs,
 	}
+	if len(opt.Seeds) == 0 {
+		opt.Seeds = []uint64{after.Seed} // the change may include it
+	}
 	for _, name := range changed {
 		is := slices.DeleteFunc(slices.Clone(runs.Results), func(r *result.Result) bool { return r.System != name })
 		opt.Scenarios, opt.Systems = []*scenarios.Scenario{before}, []string{name}

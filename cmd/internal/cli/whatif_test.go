@@ -36,3 +36,11 @@ func TestWhatIfHasTheVerdictOfRun(t *testing.T) {
 	require.NotEmpty(t, failure)
 	assert.Contains(t, requireExit(t, codeFail, "run s.yaml -q --set kafka.producer.acks=1"), failure)
 }
+
+func TestWhatIfRunsBothSidesOnAChangedSeed(t *testing.T) {
+	t.Chdir(t.TempDir())
+	files{"s.yaml": calmScenario}.Write(t, ".")
+
+	out := requireExit(t, codeOK, "run s.yaml -q --what-if seed=50 --what-if kafka.producer.linger.ms=9 --other-seeds 1 -f json")
+	assert.Regexp(t, `"seed": 50,.*"seed": 51,`, out)
+}
