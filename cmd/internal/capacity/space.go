@@ -79,8 +79,11 @@ func (c *cluster) measureSpace(ctx context.Context, rate, sustained float64) (*S
 	first := m.Storage[0]
 	s := &Space{Rate: rate, Stated: c.statedDisk(), UsablePercent: first.UsablePercent, DeletesEarly: first.DeletesEarly, Disks: first.Disks}
 	for _, broker := range m.Storage {
-		s.Brokers = append(s.Brokers, computeSpace(broker, rate/m.Lasting))
-		s.Settings = append(s.Settings, broker.ReservedFor...)
+		need := computeSpace(broker, rate/m.Lasting)
+		s.Brokers = append(s.Brokers, need)
+		if !need.Unlimited { // otherwise the reserve decides nothing
+			s.Settings = append(s.Settings, broker.ReservedFor...)
+		}
 		for _, log := range broker.Logs {
 			s.Settings = append(s.Settings, log.Settings...)
 		}
