@@ -151,6 +151,15 @@ func TestEachServerKeepsItsOwnVolume(t *testing.T) {
 	require.NotContains(t, verdict, "not judged")
 }
 
+func TestTheOrderOfVolumesChangesNothing(t *testing.T) {
+	const small, large = "{id: 0, type: persistent-claim, size: 10Gi}", "{id: 1, type: persistent-claim, size: 5Ti}"
+	start := files{"k.yaml": strimziShop}.Replacing("{type: persistent-claim, size: 500Gi}", "{type: jbod, volumes: ["+large+", "+small+"]}")
+	t.Chdir(filetree.NewRepository(t, start))
+
+	start.Replacing(large+", "+small, small+", "+large).Write(t, ".")
+	require.NotContains(t, requireGate(t, "HEAD .", codeOK, "^OK"), "disk.size")
+}
+
 func TestAVolumeThatShrinksFails(t *testing.T) {
 	jbod := strings.Replace(strimziShop, "{type: persistent-claim, size: 500Gi}",
 		"{type: jbod, volumes: [{id: 0, type: persistent-claim, size: 50Gi}, {id: 1, type: persistent-claim, size: 500Gi}]}", 1)
