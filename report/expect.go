@@ -202,15 +202,19 @@ func (c *check) wordOptOut() i18n.Text {
 		return i18n.Text{}
 	}
 
-	var kinds []result.ObjectionKind
-	for _, r := range c.owner.everySeed {
-		kinds = append(kinds, impact.ListKinds(r)...)
+	kinds := map[string][]result.ObjectionKind{}
+	for _, y := range c.owner.section.systems {
+		for _, r := range y.everySeed {
+			kinds[y.name] = append(kinds[y.name], impact.ListKinds(r)...)
+		}
 	}
-	line := unbroken(impact.SpellAllowance(c.system, kinds))
-	if c.Implied {
-		return i18n.Textf("any problem fails a run; if this is intended, add to the scenario or case: %s", line)
+
+	const shortLine = 70 // a longer one may wrap, which YAML allows
+	line := impact.SpellAllowance(kinds)
+	if len(line) <= shortLine {
+		line = unbroken(line)
 	}
-	return i18n.Textf("if this is intended, remove the check, and add to the scenario or case: %s", line)
+	return impact.AdviseAllowance(c.Expectation, line)
 }
 
 const allSystems i18n.Msg = "all %d systems"

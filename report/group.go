@@ -20,8 +20,9 @@ type section struct {
 
 // system is one system of a scenario.
 type system struct {
-	name string
-	runs []*result.Result // by seed
+	name    string
+	section *section
+	runs    []*result.Result // by seed
 	// everySeed has the valid ones of these, followed by the other seeds of a single run.
 	everySeed []*result.Result
 }
@@ -70,7 +71,7 @@ func (s *section) add(r *result.Result) {
 			return
 		}
 	}
-	s.systems = append(s.systems, &system{name: r.System, runs: []*result.Result{r}})
+	s.systems = append(s.systems, &system{name: r.System, section: s, runs: []*result.Result{r}})
 }
 
 // valid are the runs that prove something; only these are counted anywhere.

@@ -186,7 +186,7 @@ type Result struct {
 	Exits []Exit `json:"exits,omitempty"`
 	// UnflushedAcks names the brokers that acknowledged messages although their last fsync had failed.
 	UnflushedAcks []string `json:"unflushed_acks,omitempty"`
-	// FailedWithoutFault counts the sends that had failed before any fault or operation began.
+	// FailedWithoutFault counts the failed sends that had failed, or were overdue, before any fault or operation began.
 	FailedWithoutFault int64 `json:"failed_without_fault,omitempty"`
 	// Missed lists what its interrupted subscribers will never receive.
 	Missed []Miss `json:"missed,omitempty"`

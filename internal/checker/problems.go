@@ -8,6 +8,7 @@ import (
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/sim"
 )
 
 // This file fails a run on each problem that its scenario does not allow.
@@ -77,8 +78,8 @@ func nameProblems(number string, problems []result.Objection) i18n.Text {
 	return i18n.Textf("%s (%s)", number, list)
 }
 
-// countFailedWithoutFault counts the sends that had failed before any fault or operation began. A served session has none, because
-// its servers see only attempts, which the client may have repeated with success.
+// countFailedWithoutFault counts the failed sends that had failed, or were overdue, before any fault or operation began. Their client
+// may give up only minutes later. A served session has none, because its servers see only attempts, which a retry may have repaired.
 func (j *Judgement) countFailedWithoutFault() (n int64) {
 	h := j.f.h
 	if j.metrics["failed_sends"] == 0 || h.External != nil {
@@ -86,12 +87,16 @@ func (j *Judgement) countFailedWithoutFault() (n int64) {
 	}
 
 	steady, _, _ := j.in.phases()
+	precedesFaults := func(producer int, due, givenUp sim.Time) bool {
+		overdue := due + j.in.SLO + h.Producers[producer].Delay
+		return steady.has(min(overdue, givenUp))
+	}
 	for _, miss := range h.Missed {
-		n += flag(steady.has(miss.Until))
+		n += flag(precedesFaults(int(miss.Producer), miss.Due, miss.Until))
 	}
 	for producer := range h.Producers {
 		for _, s := range h.Sends(producer) {
-			n += flag(s.Outcome() != models.Acked && steady.has(min(s.Done, j.in.Ended)))
+			n += flag(s.Outcome() != models.Acked && precedesFaults(producer, s.Due, s.Done))
 		}
 	}
 	return n

@@ -86,11 +86,13 @@ func TestASendThatFailsBeforeAnyFaultIsAProblem(t *testing.T) {
 		"send p0-0 due=1s open":                                               1,
 		"miss producer-0 due=1s until=1s":                                     1,
 		"send p0-0..1 due=1s every=2s unknown=+1ms part=0\nfault crash 2s 3s": 1,
+		"send p0-0 due=500ms unknown=+4s part=0\nfault crash 2s 3s":           1,
+		"miss producer-0 due=500ms until=4s\nfault crash 2s 3s":               1,
 
-		"send p0-0 due=1s acked=+1ms part=0":                             0,
-		"send p0-0 due=1s rejected=+2s part=0\nfault crash 2s 3s":        0,
-		"send p0-0 due=1s open\nfault crash 2s 3s":                       0,
-		"miss producer-0 due=1s until=4s\nfault restart 2s 3s operation": 0,
+		"send p0-0 due=1s acked=+1ms part=0":                                 0,
+		"send p0-0 due=1500ms rejected=+2s part=0\nfault crash 2s 3s":        0,
+		"send p0-0 due=1500ms open\nfault crash 2s 3s":                       0,
+		"miss producer-0 due=1500ms until=4s\nfault restart 2s 3s operation": 0,
 	} {
 		r := judgeAll(&tell(t, "window 0s 4s 5s\n"+facts).in)
 		var got int64

@@ -40,6 +40,9 @@ func (e Expectation) evalAtWorst(measured checkResult, lookup lookupFunc, judgem
 	return measured
 }
 
+// downtimeMetrics are those that impact.MeasureUnseen knows.
+var downtimeMetrics = []string{"write_downtime", "read_downtime", "delivery_downtime", "writes_stopped", "deliveries_stopped", "read_idle"}
+
 // gapMetrics have the side of each metric that measures the gaps between two successes.
 var gapMetrics = map[string]result.Side{
 	"write_outage": result.WriteSide, "write_outage_partial": result.WriteSide, "write_unavailable": result.WriteSide,
@@ -50,8 +53,7 @@ var gapMetrics = map[string]result.Side{
 func (j *Judgement) measureUnseen(ref Ref, during, after string) result.Number {
 	metric := ref.Metric.Name
 	side, measuresGaps := gapMetrics[metric]
-	isDowntime := measuresGaps || strings.HasSuffix(metric, "_downtime") || strings.HasSuffix(metric, "_stopped")
-	if !isDowntime {
+	if !measuresGaps && !slices.Contains(downtimeMetrics, metric) {
 		return 0
 	}
 

@@ -249,7 +249,7 @@ func crossScenarios(t *testing.T) {
 		requireVerdict(t, codeOK, vary)
 
 		files{"s.yaml": lossy + "cases: {calm: {}, cut: {" + fault + "}}"}.Write(t, ".")
-		require.Contains(t, requireVerdict(t, codeFail, run), "allowProblems: {b: [lost]}")
+		require.Contains(t, requireVerdict(t, codeFail, run), "allowProblems: {a: [lost], b: [lost]}")
 	})
 
 	t.Run("invalid other seed", func(t *testing.T) {

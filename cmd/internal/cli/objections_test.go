@@ -71,7 +71,7 @@ var plantedHarms = map[result.ObjectionKind]plantedHarm{
 
 	"writes-unrecovered":   {plantOutage(result.WriteSide), `(?i)(writes|, and) (had not recovered at the end|did not (fully )?recover)`},
 	"reads-unrecovered":    {plantOutage(result.ReadSide), `(?i)(reads|, and) (had not recovered at the end|did not (fully )?recover)`},
-	"failed-without-fault": {func(r *result.Result) { r.FailedWithoutFault = 2 }, `sends failed although no fault had begun`},
+	"failed-without-fault": {func(r *result.Result) { r.FailedWithoutFault = 2 }, `sends (failed without any fault|that were due before any fault failed)`},
 	"stuck":                {func(r *result.Result) { r.Stuck = "it stays split" }, `cluster did not fully recover`},
 	"exited": {func(r *result.Result) {
 		r.Exits = []result.Exit{{Host: "broker-1", Times: 1, Text: result.Text{En: "broker-1 exited on its own at 1 s"}}}

@@ -68,8 +68,8 @@ func (a *app) serveCommand() *cobra.Command {
 			" how long it was stalled, and why. Any problem gives the exit code 1.\n\n" +
 			"With a COMMAND, serve picks free ports, runs the command, and ends when it exits. The command finds the " +
 			"addresses in KAFKA_BOOTSTRAP_SERVERS, AMQP_URL and NAMESRV_ADDR. The exit code is the command's if that " +
-			"is not 0; otherwise it is 1 if the report has a problem, such as a lost message, 3 if no scheduled fault happened, and 4 " +
-			"if no client connected.\n\n" +
+			"is not 0; otherwise it is 1 if the report has a problem, such as a lost message, 3 if no scheduled fault happened or " +
+			"a producer without acknowledgements met a fault, and 4 if no client connected.\n\n" +
 			"Each --worker is a process of your application, such as a consumer, that runs beside the command. Faults that " +
 			"name it kill, stop or pause it, and mqsim restarts it.\n\n" +
 			"With --chaos --runs N, the command runs once without faults, and then under N schedules that are aimed at " +

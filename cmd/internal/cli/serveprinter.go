@@ -33,7 +33,7 @@ func (p *sessionPrinter) Ready(page string) {
 		p.printLabelled("page", p.a.withLanguage(page))
 	}
 	if len(p.o.command) == 0 {
-		p.a.note("the clock starts when the first client connects; inject faults in the web UI or with 'mqsim fault kill HOST'; Ctrl-C prints the report")
+		p.a.note("the clock starts with the first request of a client; inject faults in the web UI or with 'mqsim fault kill HOST'; Ctrl-C prints the report")
 	}
 }
 

@@ -319,12 +319,11 @@ func describeUnmet(s *sweep.Summary, lines []sweep.Line) error {
 		return i18n.Errorf("%s", unmet)
 	}
 
-	var kinds []result.ObjectionKind
+	kinds := map[string][]result.ObjectionKind{}
 	for _, other := range lines {
-		if other.Scenario == l.Scenario && other.System == l.System {
-			kinds = append(kinds, other.Objections...)
+		if other.Scenario == l.Scenario {
+			kinds[other.System] = append(kinds[other.System], other.Objections...)
 		}
 	}
-	return i18n.Errorf("%s\nif this is intended, remove any check %s, and add to the scenario or case: %s",
-		unmet, impact.NoProblems, impact.SpellAllowance(l.System, kinds))
+	return i18n.Errorf("%s\nif this is intended, remove any check %s, and set in the scenario or case: %s", unmet, impact.NoProblems, impact.SpellAllowance(kinds))
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
@@ -56,7 +57,23 @@ func (a *Answer) judge(ctx context.Context, sc *scenarios.Scenario, r *Request, 
 			a.Judgement.Checks = append(a.Judgement.Checks, listChecks(run)...)
 		}
 	}
+	for i := range a.Judgement.Checks {
+		if c := &a.Judgement.Checks[i]; c.Implied {
+			c.Because = impact.AdviseAllowance(c.Expectation, spellAllowance(f))
+		}
+	}
 	return nil
+}
+
+// spellAllowance returns the line that allows the problems of all seeds.
+func spellAllowance(f *result.File) string {
+	kinds := map[string][]result.ObjectionKind{}
+	for _, r := range f.Results {
+		for _, run := range r.WithOtherSeeds() {
+			kinds[r.System] = append(kinds[r.System], impact.ListKinds(run)...)
+		}
+	}
+	return impact.SpellAllowance(kinds)
 }
 
 func wordInvalidity(r *result.Result) i18n.Text {

@@ -2,9 +2,11 @@ package impact
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -25,9 +27,28 @@ func KindNames() (names []string) {
 	return names
 }
 
-// SpellAllowance returns the line of a scenario that allows some kinds of problems in a system and all its variants.
-func SpellAllowance(system string, kinds []result.ObjectionKind) string {
-	isAbsent := func(name string) bool { return !slices.Contains(kinds, result.ObjectionKind(name)) }
-	name, _ := result.SplitVariant(system)
-	return fmt.Sprintf("%s: {%s: [%s]}", AllowKey, name, strings.Join(slices.DeleteFunc(KindNames(), isAbsent), ", "))
+// SpellAllowance returns the line of a scenario that allows some kinds of problems, by system. The variants of a system share its entry.
+// A file can have the key only once, so callers pass all problems of all its systems.
+func SpellAllowance(bySystem map[string][]result.ObjectionKind) string {
+	byName := map[string][]result.ObjectionKind{}
+	for system, kinds := range bySystem { //mqsim:unordered into a map
+		if name, _ := result.SplitVariant(system); len(kinds) > 0 {
+			byName[name] = append(byName[name], kinds...)
+		}
+	}
+
+	var entries []string
+	for _, name := range slices.Sorted(maps.Keys(byName)) {
+		isAbsent := func(kind string) bool { return !slices.Contains(byName[name], result.ObjectionKind(kind)) }
+		entries = append(entries, fmt.Sprintf("%s: [%s]", name, strings.Join(slices.DeleteFunc(KindNames(), isAbsent), ", ")))
+	}
+	return fmt.Sprintf("%s: {%s}", AllowKey, strings.Join(entries, ", "))
+}
+
+// AdviseAllowance says what to do with that line if the problems that have failed a check are intended.
+func AdviseAllowance(failed result.Expectation, line string) i18n.Text {
+	if failed.Implied {
+		return i18n.Textf("any problem fails a run; if this is intended, set in the scenario or case: %s", line)
+	}
+	return i18n.Textf("if this is intended, remove the check, and set in the scenario or case: %s", line)
 }

@@ -102,7 +102,11 @@ func findFailedWithoutFault(r *result.Result) []result.Objection {
 	if n == 0 {
 		return nil
 	}
-	return []result.Objection{{Count: n, Text: i18n.Textf("%s although no fault had begun", Describe(result.HarmFailed, n))}}
+	text := i18n.Pluralf(n, "%s send that was due before any fault failed", "%s sends that were due before any fault failed", i18n.Number(n))
+	if len(r.Faults)+len(r.Operations) == 0 {
+		text = i18n.Textf("%s without any fault", Describe(result.HarmFailed, n))
+	}
+	return []result.Objection{{Count: n, Text: text}}
 }
 
 func findStuck(r *result.Result) []result.Objection {

@@ -55,7 +55,7 @@ func MeasureUnseen(r *result.Result, metric string) (unseen result.Number) {
 	writes, _ := MeasureService(r, result.WriteSide)
 	reads, _ := MeasureService(r, result.ReadSide)
 	isOpen := map[string]bool{
-		"writes_stopped": writes.Stopped.Open, "write_downtime": writes.Down.Open,
+		"writes_stopped": writes.Stopped.Open, "write_downtime": writes.Down.Open, "read_idle": writes.Down.Open && r.Metrics["read_idle"] > 0,
 		"deliveries_stopped": reads.Stopped.Open, "delivery_downtime": reads.Down.Open, "read_downtime": FindOpen(r, result.ReadSide) != nil,
 	}
 	if !isOpen[metric] {
