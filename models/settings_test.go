@@ -140,6 +140,9 @@ func TestUnits(t *testing.T) {
 		require.NoError(t, err, text)
 		require.Equal(t, want, got, text)
 	}
+	largest, err := ParseSize("1024TiB")
+	require.NoError(t, err)
+	require.Equal(t, int64(1<<50), largest)
 	for _, bad := range []string{"", "5", "KiB", "1.5B", "-1B", "5 kB", "99999999999TB"} {
 		_, err := ParseSize(bad)
 		require.Error(t, err, bad)

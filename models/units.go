@@ -101,7 +101,7 @@ func ParseSize(text string) (int64, error) {
 	}
 	if i > 0 {
 		for _, u := range sizeUnits {
-			if n, ok := ParseMilli(text[:i]); ok && u.suffix == text[i:] && n <= 1<<53/u.bytes && n*u.bytes%1000 == 0 {
+			if n, ok := ParseMilli(text[:i]); ok && u.suffix == text[i:] && n <= 1<<62/u.bytes && n*u.bytes%1000 == 0 {
 				return n * u.bytes / 1000, nil
 			}
 		}
