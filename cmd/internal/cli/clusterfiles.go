@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"bytes"
 	"os"
 	"slices"
 
@@ -107,5 +108,6 @@ func (a *app) namesScenario(arg string) bool {
 	}
 
 	data, err := inputs.ReadRegular(arg)
-	return err != nil || inputs.IsScenario(data)
+	isWorkload := bytes.Contains(data, []byte("subscriptionsPerTopic")) // the loader of scenarios knows OpenMessaging's, and names its flag
+	return err != nil || isWorkload || inputs.IsScenario(data)
 }
