@@ -29,6 +29,7 @@ expect:
 faults:
   - {name: cut, at: %s, duration: 1s, action: kill, selector: broker-1}
   - {name: too, at: 3s, duration: 3s, action: kill, selector: broker-1}
+allowProblems: {kafka: [exited]}
 `
 
 // Whatever a command writes it replaces without a question the next time.

@@ -30,6 +30,7 @@ func billing() {
 	check(ch, err)
 	check(ch.QueueDeclare("orders", true, false, false, false, nil))
 	if os.Getenv("MQSIM_WORKER") == "" {
+		check(nil, ch.Confirm(false))
 		for i := range orders {
 			check(nil, ch.Publish("", "orders", false, false, amqp.Publishing{DeliveryMode: amqp.Persistent, Body: []byte{orders[i]}}))
 		}
