@@ -18,7 +18,7 @@ func TestReferenceHasEveryKey(t *testing.T) {
 			}
 			for _, key := range known {
 				switch {
-				case path == "systems", path == "expect", key == "en", key == "zh", slices.Contains(modelNames, key):
+				case path == "systems", namesSystems(path), key == "en", key == "zh", slices.Contains(modelNames, key):
 				case slices.Contains([]string{"network", "disk", "cpu", "boot"}, path):
 					keys[path+"."+key] = true
 				default:

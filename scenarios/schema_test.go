@@ -147,12 +147,12 @@ func TestSchemaKnowsTheLoadersKeys(t *testing.T) {
 		slices.Sort(keys)
 		keys = slices.Compact(keys)
 		asked[path] = keys
-		if path != "expect" {
+		if !namesSystems(path) {
 			require.Subset(t, words, keys, "mqsim explain does not know all keys of %s", path)
 		}
 	}
 	for path, keys := range asked {
-		if path == "expect" || perEntry.MatchString(path) {
+		if namesSystems(path) || perEntry.MatchString(path) {
 			continue // names of systems; settings
 		}
 		props := propsAt(t, root, path)
@@ -167,6 +167,9 @@ func TestSchemaKnowsTheLoadersKeys(t *testing.T) {
 		}
 	}
 }
+
+// namesSystems reports whether the keys of a mapping are the names of systems.
+func namesSystems(path string) bool { return path == "expect" || path == "allowProblems" }
 
 // everything has each mapping of the language at least once.
 const everything = `name: x
