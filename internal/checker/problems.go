@@ -30,18 +30,19 @@ func (e Expectation) DemandsHarm() bool {
 }
 
 // checkProblems returns the implied check, which fails on the problems that are neither allowed by name nor left to a written check.
-// It returns none if the scenario has that check itself, or if a run could meet it in spite of a problem.
+// It returns none if the scenario has that check itself. One that holds is listed only for a system that expects and allows nothing.
 func (j *Judgement) checkProblems(r *result.Result, written []Expectation, allowed *Allowance) []result.Expectation {
 	if slices.ContainsFunc(written, func(e Expectation) bool { return e.String() == impact.NoProblems }) {
 		return nil
 	}
 
-	checks, all := slices.Concat(written, allowed.Demands), impact.Objections(r)
-	problems := slices.DeleteFunc(slices.Clone(all), func(o result.Objection) bool {
+	checks := slices.Concat(written, allowed.Demands)
+	problems := slices.DeleteFunc(slices.Clone(impact.Objections(r)), func(o result.Objection) bool {
 		decides := func(e Expectation) bool { return j.countsAll(e, impact.FindGround(o.Kind)) }
 		return slices.Contains(allowed.Kinds, o.Kind) || slices.ContainsFunc(checks, decides)
 	})
-	if len(problems) == 0 && len(all)+len(allowed.Kinds) > 0 {
+	hasOwnRules := len(allowed.Kinds) > 0 || slices.ContainsFunc(checks, func(e Expectation) bool { return e != noViolations })
+	if len(problems) == 0 && hasOwnRules {
 		return nil
 	}
 	return []result.Expectation{ExpectNoProblems(problems)}

@@ -1,6 +1,7 @@
 package checker
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -95,10 +96,7 @@ func TestASendThatFailsBeforeAnyFaultIsAProblem(t *testing.T) {
 		"miss producer-0 due=1500ms until=4s\nfault restart 2s 3s operation": 0,
 	} {
 		r := judgeAll(&tell(t, "window 0s 4s 5s\n"+facts).in)
-		var got int64
-		for _, o := range impact.Filter(impact.Objections(&r), impact.FailedWithoutFault) {
-			got += o.Count
-		}
-		assert.Equal(t, want, got, facts)
+		assert.Equal(t, want, r.FailedWithoutFault, facts)
+		assert.Equal(t, want > 0, slices.Contains(impact.ListKinds(&r), impact.FailedWithoutFault), facts)
 	}
 }

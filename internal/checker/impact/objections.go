@@ -106,7 +106,7 @@ func findFailedWithoutFault(r *result.Result) []result.Objection {
 	if len(r.Faults)+len(r.Operations) == 0 {
 		text = i18n.Textf("%s without any fault", Describe(result.HarmFailed, n))
 	}
-	return []result.Objection{{Count: n, Text: text}}
+	return []result.Objection{{Text: text}}
 }
 
 func findStuck(r *result.Result) []result.Objection {
