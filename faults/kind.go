@@ -35,7 +35,7 @@ var kinds = map[string]Kind{
 	"partition":    {DisablesServer: true},
 	"delay":        {},
 	"loss":         {},
-	"bandwidth":    {},
+	"bandwidth":    {Latent: true},
 	"reset":        {},
 	"disk-slow":    {SlowsDisk: true, Latent: true},
 	"disk-stall":   {SlowsDisk: true, DisablesServer: true, Latent: true},

@@ -11,6 +11,7 @@ import (
 	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
@@ -52,7 +53,7 @@ func situationOf(action, target string) situation {
 	return situation{live, "", writes}
 }
 
-// withoutEffect reports whether the manual says that a fault needs a workload that depends on it, or has no effect on a kind of host.
+// withoutEffect reports whether a fault needs a workload that depends on it, or has no effect on a kind of host.
 func withoutEffect(model, target, action string) bool {
 	switch {
 	case strings.HasPrefix(action, "clock-"):
@@ -130,9 +131,9 @@ func TestEveryFaultTakesEffectOrIsRefused(t *testing.T) {
 	}
 }
 
-func TestTheManualNamesTheFaultsThatMayHaveNoEffect(t *testing.T) {
-	table := tableIn(t, "scenario.md", "| fault | has an effect only")
+// A report says of these faults whether they have changed anything.
+func TestTheFaultsThatMayHaveNoEffectAreLatent(t *testing.T) {
 	for _, action := range actionsOfTheManual(t) {
-		require.Equal(t, withoutEffect("rocketmq", "coordinator", action), strings.Contains(table, "`"+action+"`"), action)
+		require.Equal(t, withoutEffect("rocketmq", "coordinator", action), faults.KindOf(action).Latent, action)
 	}
 }
