@@ -28,6 +28,7 @@ var neverDrawn = map[string]string{
 	"only":                   "a drawn scenario has one system",
 	"withoutFaults":          "a drawn scenario has one system",
 	"producer.requireSendOK": "it changes only how the application counts a weak acknowledgement, and those are drawn",
+	"allowProblems":          "the guarantee tables are the oracle of a random run",
 	"expect":                 "the guarantee tables are the oracle of a random run",
 	"workload":               "it is the short form of streams, and sweeps without --wide draw it",
 	"fault.models":           "a random scenario has one system",
