@@ -37,7 +37,8 @@ func TestARunNeedsTheEstimatedSpace(t *testing.T) {
 	const (
 		stream = "\nstreams: [{name: t, partitions: %d, messageSize: %s, producers: [{%s}], consumers: [%s]}]\n"
 		broker = `duration: 150s
-systems: {kafka: {version: "4.1", brokers: 1, broker: {log.retention.check.interval.ms: 5000}, topic: {replication.factor: 1, segment.bytes: 1048576, file.delete.delay.ms: 5000, `
+systems: {kafka: {version: "4.1", brokers: 1, broker: {log.retention.check.interval.ms: 5000},
+  topic: {replication.factor: 1, segment.bytes: 1048576, file.delete.delay.ms: 5000, `
 		node = "duration: 100s\nsystems: {rabbitmq: {version: '4.1', nodes: 1, broker: {disk_free_limit: 20MB}, consumer: {prefetch: 100}, queue: {"
 	)
 	for name, text := range map[string]string{

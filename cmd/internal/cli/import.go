@@ -192,6 +192,7 @@ func (a *app) printNotes(inv *importer.Inventory) {
 		}
 	}
 	if inv.Idle > 0 {
-		a.log("%s", i18n.Pluralf(inv.Idle, "%d setting was left out because it does not affect the simulation", "%d settings were left out because they do not affect the simulation", inv.Idle))
+		a.log("%s", i18n.Pluralf(inv.Idle, "%d setting was left out because it does not affect the simulation",
+			"%d settings were left out because they do not affect the simulation", inv.Idle))
 	}
 }
