@@ -40,7 +40,8 @@ func TestABaselineIsReplacedUnlessEdited(t *testing.T) {
 func TestBranchesThatRenewDifferentRunsOfABaselineMerge(t *testing.T) {
 	t.Chdir(t.TempDir())
 	lines := func(a, b int) []string { return strings.Split(put(t, "b.json", Baseline, twoRuns(a, b)), "\n") }
-	base, ours, theirs := lines(1, 2), lines(7, 2), lines(1, 8)
+	base := lines(1, 2)
+	ours, theirs := lines(7, 2), lines(1, 8)
 
 	for i := range base {
 		if theirs[i] != base[i] {
