@@ -212,7 +212,7 @@ func (fakeEngine) Run(ctx context.Context, opt runner.Options) (*result.File, er
 			}
 			for _, seed := range seeds {
 				f.Results = append(f.Results, &result.Result{Scenario: s.Name, System: y.Name, Seed: seed, Verdict: verdict,
-					Window: [2]result.Number{0, result.Int(60)}})
+					Window: [2]result.Number{0, result.Int(60)}, Config: result.Config{Defaults: map[string]string{"acks": "all"}}})
 			}
 		}
 	}

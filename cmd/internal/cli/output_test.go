@@ -16,6 +16,7 @@ import (
 	"github.com/mqsim/mqsim/internal/base/outfile"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/report"
+	"github.com/mqsim/mqsim/result"
 )
 
 const short = `name: %s
@@ -96,6 +97,9 @@ func TestEveryFormatHasAMark(t *testing.T) {
 			kind, content := kindOf(format, schema), "{a}\n"
 			if strings.HasPrefix(string(kind), "mqsim.") {
 				content = fmt.Sprintf(`{"schema": %q}`, kind)
+			}
+			if kind == outfile.Baseline { // its checksums are in its runs
+				content = fmt.Sprintf(`{"schema": %q, "results": [{"seed": 1}]}`, result.Schema)
 			}
 			for range 2 {
 				f, err := (&outfile.Plan{}).File("-o", c.Name()+"."+format, kind)

@@ -35,7 +35,7 @@ type resultFile struct {
 type resultEntry struct {
 	text     json.RawMessage
 	Scenario string
-	Ledger   json.RawMessage
+	Config   struct{ Defaults map[string]string }
 	Checksum string `json:"mqsim_checksum"`
 }
 
@@ -65,9 +65,9 @@ func (f resultFile) sum(run []byte) checksum {
 	return checksum(0).add([]byte(strings.Join(f.keys, " "))).add(run)
 }
 
-// isBaseline tells a baseline from a whole result, whose runs account for every message.
+// isBaseline tells a baseline from a whole result, whose runs list their default settings, also if they were interrupted.
 func (f resultFile) isBaseline() bool {
-	return len(f.runs) > 0 && !slices.ContainsFunc(f.runs, func(run resultEntry) bool { return run.Ledger != nil })
+	return len(f.runs) > 0 && !slices.ContainsFunc(f.runs, func(run resultEntry) bool { return len(run.Config.Defaults) > 0 })
 }
 
 // isEdited reports whether a run does not match its checksum. A file without any checksum cannot tell.

@@ -34,7 +34,7 @@ func TestABaselineIsReplacedUnlessEdited(t *testing.T) {
 	} {
 		assert.False(t, Baseline.isMarked(write(t, "b.json", strings.Replace(text, old, edit, 1))), edit)
 	}
-	assert.True(t, resultSchema.isMarked(write(t, "r.json", strings.ReplaceAll(twoRuns(1, 2), `"lost"`, `"ledger"`))))
+	assert.True(t, resultSchema.isMarked(write(t, "r.json", strings.ReplaceAll(twoRuns(1, 2), `"lost"`, `"config": {"defaults": {"acks": "all"}}, "lost"`))))
 }
 
 func TestBranchesThatRenewDifferentRunsOfABaselineMerge(t *testing.T) {
