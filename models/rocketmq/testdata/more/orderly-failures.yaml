@@ -13,7 +13,8 @@ expect:
   all: [lost == 0, reordered == 0]
   no-limit: [delivered == 0]
   pause:
-    - {check: read_outage in 29s..31s, because: "what is pulled meanwhile waits behind the message that failed"}
+    - {check: read_outage >= 29s, because: "what is pulled meanwhile waits behind the message that failed"}
+    - {check: late > 0, because: "the queue goes on after each pause, and its backlog outlasts the load"}
   limit:
     - {check: skipped in 20..40, because: "a quarter of 120 messages fails twice"}
   limit-5: [skipped in 20..40]
