@@ -67,10 +67,10 @@ type Curer interface {
 // Groups of metrics for Cure.Against.
 var (
 	AgainstLoss     = []string{"lost"}
-	AgainstWrites   = []string{"write_downtime", "failed_sends", "write_degraded"}
-	AgainstReads    = []string{"read_downtime", "read_degraded", "read_lagging"}
-	AgainstDowntime = []string{"write_downtime", "read_downtime", "failed_sends", "write_degraded"}
-	AgainstFailure  = []string{"lost", "skipped", "write_downtime", "read_downtime", "failed_sends", "weak_acks", "write_degraded"}
+	AgainstWrites   = []string{"write_downtime", "failed_sends", "write_availability"}
+	AgainstReads    = []string{"read_downtime", "read_availability", "peak_lag"}
+	AgainstDowntime = []string{"write_downtime", "read_downtime", "failed_sends", "write_availability"}
+	AgainstFailure  = []string{"lost", "skipped", "write_downtime", "read_downtime", "failed_sends", "weak_acks", "write_availability"}
 )
 
 // CostOfUpgrade is the trade-off of a newer version.
@@ -371,7 +371,7 @@ func (cfg *Config) IdleTimeout() (shortest sim.Time) {
 // BelowIdleTimeout returns a Cure that sets a time of producers and consumers, in a unit, to half of IdleTimeout.
 func (cfg *Config) BelowIdleTimeout(tradeOff i18n.Msg, name string, unit sim.Time) Cure {
 	value := int64(cfg.IdleTimeout() / 2 / unit)
-	return Mitigation(append([]string{"lost", "read_degraded"}, AgainstDowntime...), tradeOff,
+	return Mitigation(append([]string{"lost", "read_availability"}, AgainstDowntime...), tradeOff,
 		fmt.Sprintf("producer.%s=%d", name, value), fmt.Sprintf("consumer.%s=%d", name, value)).
 		Named(name).Given("idle-connection").If(value > 0)
 }

@@ -235,7 +235,7 @@ func (rows nameRows) names(end result.Number) (out [][]htmlName) {
 
 // strip draws the incidents of one side: downtime on top, and at half height what affected only part of the traffic.
 func (t *htmlTable) strip(r *result.Result, side result.Side, label string) htmlStrip {
-	s := htmlStrip{Label: label}
+	s, outages := htmlStrip{Label: label}, impact.ListOutages(r, side)
 	add := func(from, to result.Number, partial bool, class, text string) {
 		if span, ok := spanOn(from, to, t.end); ok {
 			span.Partial, span.Class, span.Text = partial, class, released(text)
@@ -245,30 +245,35 @@ func (t *htmlTable) strip(r *result.Result, side result.Side, label string) html
 	for _, k := range slices.Backward(incidentKinds) {
 		for i := range r.Incidents {
 			in := &r.Incidents[i]
-			if in.Side != side || in.Kind != k.kind {
+			if in.Side != side || in.Kind != k.kind || (in.Kind == result.Down && len(outages) > 0) {
 				continue
 			}
-			partial := isPartial(r, in)
-			for _, o := range listOccurrences(in) {
+			for _, o := range impact.ListPeriods(in) {
 				one := *in
 				one.From, one.To = o[0], o[1]
-				add(o[0], o[1], partial, string(in.Kind), t.incidentTitle(&one))
+				add(o[0], o[1], isPartial(r, in), string(in.Kind), t.incidentTitle(&one))
 			}
 		}
 	}
-	if side == result.ReadSide {
-		for _, p := range findIdleReads(r) {
-			why := t.say("reads: nothing to deliver for %s, because writes were down or messages were lost", span(p.to-p.from))
-			add(p.from, p.to, p.isPartial, string(result.Down), why)
-		}
+	for _, o := range outages {
+		add(o.From, o.To, o.Share < result.Int(100), string(result.Down), t.wordOutagePeriod(o))
 	}
 	for _, o := range r.Outages {
-		if r.Ledger == nil && o.Kind == string(side) {
+		if r.Ledger == nil && r.Metrics.HasEarlierMeasure() && o.Kind == string(side) {
 			add(o.From, o.To, o.Scope != "full", "", t.budget(o))
 		}
 	}
 	s.Aria = t.in(i18n.Pluralf(len(s.Gaps), "%s: %d period of downtime or delay", "%s: %d periods of downtime or delay", label, len(s.Gaps)))
 	return s
+}
+
+// wordOutagePeriod is "down for 16.8 s, 11.9–28.6 s, for 33% of the load".
+func (t *table) wordOutagePeriod(o result.Outage) string {
+	length := span(o.To - o.From)
+	if o.Open {
+		length = t.st.atLeast + length
+	}
+	return t.join(comma, t.say(labelDown, length), between(t.st, o.From, o.To), t.say("for %s of the load", percent(o.Share, 0)+"%"))
 }
 
 // isPartial reports whether some partitions or producers had no incident like one while it lasted.

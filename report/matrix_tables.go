@@ -174,8 +174,7 @@ func (t *table) nameSide(writes, reads impact.Reach, end i18n.Msg) string {
 
 // wordSlowService tells why a cell without downtime is not healthy; "" if it is.
 func (t *table) wordSlowService(o *outcome) string {
-	shown := shownRun(o.system)
-	writes, reads := impact.MeasureWorst(shown, o.everySeed, result.WriteSide), impact.MeasureWorst(shown, o.everySeed, result.ReadSide)
+	writes, reads := impact.MeasureWorst(o.everySeed, result.WriteSide), impact.MeasureWorst(o.everySeed, result.ReadSide)
 	switch {
 	case slices.ContainsFunc(o.everySeed, impact.FigureOf(result.HarmWeak).IsNotable):
 		return t.say("weak acks")

@@ -119,7 +119,7 @@ func chooseHarmColumns(r *result.Result, list []result.Advice) (columns []harmCo
 
 // wordService has the total downtime, and below it each milder kind that lasted longer, as the report's first table has them.
 func (t *table) wordService(s result.Service) string {
-	if s.Unrecovered && s.Longest().Length == 0 { // only a test message has failed
+	if s.Unrecovered && s.Down.Length == 0 { // only a test message has failed
 		return unbroken(t.say(labelUnrecovered))
 	}
 

@@ -51,7 +51,7 @@ func measureStops(side result.Side) measure {
 func (t *table) stopCell(y row, side result.Side) cell {
 	stop := duration{side, stopOf}
 	above := []duration{stop}
-	worst := impact.MeasureWorst(shownRun(y.system), y.everySeed, side)
+	worst := impact.MeasureWorst(y.everySeed, side)
 
 	var lines []string
 	var isMarked bool // some line has the plus of a period that had not ended
@@ -91,7 +91,7 @@ func (t *table) stopCell(y row, side result.Side) cell {
 // durationText is "16.3 s", "7.7–9.7 s" or "13–40 s". A plus marks a period that had not ended on some seed.
 func (t *table) durationText(y row, d duration) string {
 	s := y.figure(d.figure)
-	open := d.of(impact.MeasureWorst(shownRun(y.system), y.everySeed, d.side)).Open
+	open := d.of(impact.MeasureWorst(y.everySeed, d.side)).Open
 	digits := 1
 	if s.max >= result.Int(100) || (s.max >= result.Int(10)-second/20 && (open || s.min < s.max)) {
 		digits = 0

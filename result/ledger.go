@@ -106,15 +106,19 @@ const (
 	Lagging  IncidentKind = "lagging"  // a subscriber was consuming, but had a backlog
 )
 
-// IncidentMetric names the metric that holds the length of the longest incident of a side and kind.
+// IncidentMetric names the metric that shows the incidents of a side and kind.
 func IncidentMetric(side Side, kind IncidentKind) string {
-	if kind == Down {
+	switch kind {
+	case Down:
 		return string(side) + "_downtime"
+	case Lagging:
+		return "peak_lag"
 	}
-	return string(side) + "_" + string(kind)
+	return string(side) + "_availability"
 }
 
-// Incident is a run of bad outcomes on one or more partitions or queues.
+// Incident is a period for which a report finds causes: an outage of writes, the part of an outage in which stored messages waited
+// for one subscriber, or slow service. Only files from before 0.9.0 have Diverted, Trickle, Weak, Repeats and Occurrences.
 type Incident struct {
 	Side Side         `json:"side"`
 	Kind IncidentKind `json:"kind"`
@@ -147,7 +151,7 @@ type Incident struct {
 	// ClientsOf. The one with the longest wait is first.
 	Clients   []string `json:"clients,omitempty"`
 	ClientsOf int      `json:"clients_of,omitempty"`
-	// Share is the percentage of all writes, or of the subscriber's reads, that the incident affected while it lasted.
+	// Share is that of the outage to which downtime belongs.
 	Share Number `json:"share"`
 	// Messages counts the affected messages of all occurrences; Failed is how many of them were never acknowledged.
 	Messages int64 `json:"messages"`
@@ -186,6 +190,22 @@ func (i *Incident) Length() Number { return i.To - i.From }
 // IsFinalSend reports whether only the sends after the drain show the incident. It then has no messages and no length.
 func (i *Incident) IsFinalSend() bool {
 	return i.Side == WriteSide && i.Open && i.Messages == 0 && i.Length() == 0 && !i.Uncounted
+}
+
+// MainReason returns the reason that accounts for most of the time; the zero Reason if there is none.
+func (i *Incident) MainReason() (main Reason) {
+	totals := map[Text]Number{}
+	for _, r := range i.Reasons {
+		totals[r.Text] += r.To - r.From
+	}
+
+	most := Number(-1)
+	for _, r := range i.Reasons {
+		if totals[r.Text] > most {
+			main, most = r, totals[r.Text]
+		}
+	}
+	return main
 }
 
 // Reason is one cause of an incident or a harm, and the period in which it applied.

@@ -20,12 +20,24 @@ const (
 	UnitFactor   Unit = "x"
 )
 
+// Traits say for what a metric exists.
+type Traits uint8
+
+// The traits. A metric without the first two exists only for a whole run.
+const (
+	OfSends      Traits = 1 << iota // it exists for phases, producers, streams and partitions
+	OfDeliveries                    // it exists for these, and for consumers and their groups
+	Nullable                        // it is null if there was nothing to measure, or no end
+	OfSomeModels                    // only some brokers have it
+)
+
 // Metric describes one metric of the scenario language.
 type Metric struct {
 	Name string
 	Unit Unit
 	// Better says which direction is good: -1 less, 1 more, 0 neither.
 	Better int
+	Traits Traits
 	// Parts says what may follow the name after a dot; empty if nothing may.
 	Parts string
 	Doc   Text
@@ -41,7 +53,7 @@ func Table() []Metric {
 }
 
 func (d *definition) metric() Metric {
-	return Metric{Name: d.name, Unit: d.unit, Better: d.better, Parts: d.parts, Doc: i18n.T(d.doc)}
+	return Metric{Name: d.name, Unit: d.unit, Better: d.better, Traits: d.traits, Parts: d.parts, Doc: i18n.T(d.doc)}
 }
 
 // LookupMetric finds a metric by its name, with or without a part.

@@ -195,7 +195,7 @@ type Result struct {
 	// CountsAttempts says that its failed sends are the attempts that servers saw fail. The application can have seen fewer
 	// failures, because a retry succeeded, or more, because a send failed inside its client.
 	CountsAttempts bool `json:"counts_attempts,omitempty"`
-	// Outages are the gaps between two successes of any client; Incidents say what clients suffered.
+	// Outages are those of writes and then those of reads, each in order of time. The downtime of a side is their sum.
 	Outages []Outage `json:"outages"`
 	Losses  []Loss   `json:"losses"`
 	// Anomalies are what is wrong beside losses (duplicate, reordered, phantom, corrupted, skipped),
@@ -301,25 +301,30 @@ type Load struct {
 	Backlog int64 `json:"backlog,omitempty"`
 }
 
-// Outage is one gap in service that counts.
+// Outage is a period in which some client was down. Before 0.9.0, it was a gap between two successes.
 type Outage struct {
-	Kind  string `json:"kind"`  // write, read
-	Scope string `json:"scope"` // full, or the name of a stream, a partition or a group
+	Kind string `json:"kind"` // write, read
+	// Scope is full if everybody was down at some time in it, and otherwise partial. Before 0.9.0, it named the client instead.
+	Scope string `json:"scope"`
 	From  Number `json:"from"`
 	To    Number `json:"to"`
-	Fault string `json:"fault,omitempty"`
-	Edge  string `json:"edge,omitempty"` // start, heal
+	// Share is the percentage of the messages due in it that were due where their client was down.
+	Share Number `json:"share,omitempty"`
+	// Stopped is the longest time in it in which everybody was down.
+	Stopped Extent `json:"stopped,omitzero"`
+	Fault   string `json:"fault,omitempty"`
+	Edge    string `json:"edge,omitempty"` // start, heal
 	// EndedBy is failover (before the fault's undo) or repair (at or after it).
 	EndedBy string `json:"ended_by,omitempty"`
 	// EndedHow says it in the broker's terms: "new leader", "same master back", "promoted mirror", "link healed".
 	EndedHow string `json:"ended_how,omitempty"`
-	// Open: not over when the window ended; To is the window's end.
+	// Open says that no success ended it, so that its length is a lower bound.
 	Open bool `json:"open,omitempty"`
 	// Budget are the parts of the outage in order of time, and Waits says what an open outage still waits for. Only files
 	// from before 0.8.0 have them. The Reasons of the incidents say the same.
 	Budget []Part `json:"budget,omitempty"`
 	Waits  Text   `json:"waits,omitzero"`
-	// Reasons say what blocked the producers during a gap in all writes that was too short to be an incident.
+	// Reasons say what blocked the producers during a gap within the SLO. Only files from before 0.9.0 have them.
 	Reasons []Reason `json:"reasons,omitempty"`
 }
 

@@ -43,6 +43,7 @@ type SeedRun struct {
 	// Verdict is Invalid if the run proves nothing. It then has no figures.
 	Verdict   Verdict    `json:"verdict"`
 	Metrics   Metrics    `json:"metrics,omitempty"`
+	Outages   []Outage   `json:"outages,omitempty"`
 	Incidents []Incident `json:"incidents,omitempty"`
 	Harms     []Harm     `json:"harms,omitempty"`
 	Exits     []Exit     `json:"exits,omitempty"`
@@ -57,7 +58,7 @@ type SeedRun struct {
 }
 
 // WithOtherSeeds returns r, followed by a result for each valid one of its OtherRuns. These have the configuration and load
-// of r, and their own faults, verdict, metrics, incidents, harms, objections, exits, Stuck and failed expectations.
+// of r, and their own faults, verdict, metrics, outages, incidents, harms, objections, exits, Stuck and failed expectations.
 func (r *Result) WithOtherSeeds() []*Result {
 	var ledger *Ledger // it says that incidents and harms are known, which those of a baseline are not
 	if r.Spread != nil {
@@ -75,7 +76,7 @@ func (r *Result) WithOtherSeeds() []*Result {
 		all = append(all, &Result{
 			Scenario: r.Scenario, System: r.System, Model: r.Model, Digest: r.Digest, Config: r.Config, Load: r.Load, Window: r.Window, Ended: r.Ended,
 			Faults: run.Faults, Seed: run.Seed, Verdict: run.Verdict, Metrics: run.Metrics, Ledger: ledger, Incidents: run.Incidents, Harms: run.Harms,
-			Objections: run.Objections, Exits: run.Exits, Stuck: run.Stuck.En, StuckZH: run.Stuck.Zh, Expectations: run.Failed,
+			Outages: run.Outages, Objections: run.Objections, Exits: run.Exits, Stuck: run.Stuck.En, StuckZH: run.Stuck.Zh, Expectations: run.Failed,
 		})
 	}
 	return all

@@ -1,7 +1,5 @@
 package result
 
-import "slices"
-
 // This file has the figures of a report's table, and the block that tells what happened to a system.
 
 // Extent is the length of a period. Open says that it had not ended, so that the length is a lower bound.
@@ -10,21 +8,25 @@ type Extent struct {
 	Open   bool   `json:"open,omitempty"`
 }
 
-// Service is what writes or deliveries suffered: the longest time without any success, the longest downtime of any part
-// of the traffic, and the longest periods of slow service and of consumer lag.
+// Service has the metrics of writes or of reads.
 type Service struct {
+	// Down is the downtime, Outage the longest outage, and Stopped the longest time in which everybody was down.
+	// Before 0.9.0, Down was the longest outage.
 	Stopped Extent `json:"stopped"`
 	Down    Extent `json:"down"`
-	Slow    Extent `json:"slow,omitzero"`
-	Behind  Extent `json:"behind,omitzero"`
+	Outage  Extent `json:"outage,omitzero"`
+	// Unavailable is 100 % less the availability.
+	Unavailable Number `json:"unavailable,omitempty"`
+	PeakLag     Number `json:"peak_lag,omitempty"`
+	// Slow and Behind are only in files from before 0.9.0. They are the longest periods of slow service and of consumer lag.
+	Slow   Extent `json:"slow,omitzero"`
+	Behind Extent `json:"behind,omitzero"`
 	// Unrecovered says that the side did not recover. An open period can also have outlasted only the load.
 	Unrecovered bool `json:"unrecovered,omitempty"`
 }
 
-// Longest returns the longest of the periods.
-func (s Service) Longest() Extent {
-	return slices.MaxFunc([]Extent{s.Stopped, s.Down, s.Slow, s.Behind}, func(a, b Extent) int { return a.Length.Cmp(b.Length) })
-}
+// Availability returns the percentage of the messages that were served within the SLO.
+func (s Service) Availability() Number { return Int(100) - s.Unavailable }
 
 // WorstSeed has, for each figure, the highest value that any of several seeds gave.
 type WorstSeed struct {

@@ -29,8 +29,8 @@ func (x *execution) input() *checker.Input {
 	end := x.readEndState()
 	in := &checker.Input{
 		History: x.driver.History(), Warmup: load.Warmup, Duration: load.Duration, Ended: x.ended - x.origin,
-		Random:          x.how.random,
-		OutageThreshold: load.OutageThreshold, SLO: load.SLO, NotReady: x.notReady,
+		Random: x.how.random,
+		SLO:    load.SLO, NotReady: x.notReady,
 		Origin:   x.origin,
 		Promises: slices.Concat(end.promises, x.live.promises()), Mishaps: x.w.Trace.Mishaps, CutShort: x.cutShort,
 		Model: end.metrics, Own: x.sys.Table.Metrics,

@@ -94,17 +94,13 @@ func (d *judged) explain() {
 	}
 	explainer := reasons.New(run, r)
 	d.defects = explainer.Incidents()
-	endings := d.judge.Endings()
-	explainer.Pauses(endings)
 	victims := d.judge.Victims()
 	for i := range r.Harms {
 		r.Harms[i].Storage = x.locate(&r.Harms[i], victims[i])
 	}
 	d.reasonsOf = explainer.Harms(o.impaired, victims, d.findings)
 	r.Caveats = append(r.Caveats, x.caveats()...)
-	r.Incidents = ledger.Merge(r.Incidents)
-	ledger.CountTrickles(x.driver.History(), r.Incidents)
-	explainer.EndOutages(endings)
+	explainer.EndOutages(d.judge.Endings())
 	reasons.AddRules(r, x.cluster)
 }
 

@@ -200,6 +200,7 @@ func (d *judged) spread() *result.SeedSpread {
 		if r.Verdict != result.Invalid {
 			run.Metrics, run.Incidents, run.Harms, run.Exits, run.Faults = r.Metrics, r.Incidents, r.Harms, r.Exits, r.Faults
 			run.Objections, run.Stuck = r.Objections, r.StuckText()
+			run.Outages = r.Outages
 			run.Failed = slices.DeleteFunc(slices.Clone(r.Expectations), func(e result.Expectation) bool { return e.Pass })
 		}
 		s.Runs = append(s.Runs, run)
@@ -218,18 +219,18 @@ func (d *judged) spread() *result.SeedSpread {
 func figuresOf(r *result.Result) *result.Result {
 	figures := &result.Result{
 		Seed: r.Seed, Verdict: r.Verdict, Metrics: r.Metrics, Incidents: longestOfEachKind(r.Incidents), Harms: r.Harms, Exits: r.Exits,
-		Objections: r.Objections, Faults: r.Faults, Window: r.Window,
+		Outages: r.Outages, Objections: r.Objections, Faults: r.Faults, Window: r.Window,
 		Ledger: &result.Ledger{}, // it says that incidents and harms are known
 	}
 	figures.SetStuck(r.StuckText())
 	return figures
 }
 
-// longestOfEachKind returns the longest incident of each side, kind and subscriber. Stray and open ones count apart.
+// longestOfEachKind returns the longest incident of each side, kind and subscriber. Open ones count apart.
 func longestOfEachKind(incidents []result.Incident) (longest []result.Incident) {
-	index := map[[5]any]int{}
+	index := map[[4]any]int{}
 	for _, in := range incidents {
-		key := [5]any{in.Side, in.Kind, in.Subscriber, impact.IsStray(&in), in.Open}
+		key := [4]any{in.Side, in.Kind, in.Subscriber, in.Open}
 		if i, known := index[key]; !known {
 			index[key], longest = len(longest), append(longest, in)
 		} else if in.Length() > longest[i].Length() {

@@ -33,7 +33,7 @@ operations:
 expect:
   all: [lost == 0, skipped == 0]
   rocketmq:
-    - check: read_downtime <= 51s
+    - check: read_outage <= 51s
       because: {en: "the consumer finds the new queue within one route poll and one rebalance", zh: "消费者最多经过一次路由轮询和一次重平衡就能发现新队列"}
   rocketmq-lagging:
     - check: reordered > 0

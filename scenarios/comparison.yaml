@@ -73,7 +73,7 @@ x-checks:
     check: skipped == 0
     because: {en: "consumers resume where they stopped", zh: "消费者从中断处继续消费"}
   - &stalled
-    check: write_downtime >= 3s
+    check: write_outage >= 3s
     because: {en: "only a timeout reveals a silent server", zh: "无响应的服务器只能靠超时发现"}
 
 expect:
@@ -88,10 +88,10 @@ cases:
     models: {kafka: *in-turn}
     expect:
       kafka-acks-1:
-        - check: write_downtime in 6s..13s
+        - check: write_outage in 6s..13s
           because: {en: "a new leader is elected when the 9 s broker session expires", zh: "9 秒的 broker 会话过期后选出新 leader"}
       kafka-acks-all: &crash-kafka
-        - check: write_downtime in 6s..13s
+        - check: write_outage in 6s..13s
           because: {en: "a new leader is elected when the 9 s broker session expires", zh: "9 秒的 broker 会话过期后选出新 leader"}
         - check: failed_sends == 0
           because: {en: "the producer retries for delivery.timeout.ms", zh: "生产者在 delivery.timeout.ms 内持续重试"}
@@ -107,17 +107,17 @@ cases:
           because: {en: "the other master takes the writes", zh: "另一个 master 接收写入"}
         - *kept
       rocketmq-dledger: &crash-promoted
-        - check: write_downtime < 44s
+        - check: write_outage < 44s
           because: {en: "a slave is promoted, and producers find it at a route refresh", zh: "slave 被提升，生产者刷新路由后找到它"}
         - check: failed_sends > 0
           because: {en: "the producer gives up after three attempts", zh: "生产者尝试三次后放弃"}
         - *kept
       rocketmq-failover: *crash-promoted
       rabbitmq-classic:
-        - check: write_downtime >= 44s
+        - check: write_outage >= 44s
           because: {en: "each queue exists on one node only", zh: "每个队列只存在于一个节点上"}
       rabbitmq-mirrored: &crash-rabbitmq
-        - check: write_downtime < 2s
+        - check: write_outage < 2s
           because: {en: "the closed connections reveal the crash at once", zh: "连接断开，宕机被立即发现"}
         - *kept
         - *delivered
@@ -137,10 +137,10 @@ cases:
     allowProblems: {rocketmq-async: [skipped, discarded]}
     expect:
       kafka-acks-1:
-        - check: write_downtime in 28s..33s
+        - check: write_outage in 28s..33s
           because: {en: "producers wait for request.timeout.ms", zh: "生产者要等到 request.timeout.ms 超时"}
       kafka-acks-all: &dead-kafka
-        - check: write_downtime in 28s..33s
+        - check: write_outage in 28s..33s
           because: {en: "producers wait for request.timeout.ms", zh: "生产者要等到 request.timeout.ms 超时"}
         - *kept
         - *delivered
@@ -157,12 +157,12 @@ cases:
         - *kept
       rocketmq-dledger: &dead-promoted
         - *stalled
-        - check: write_downtime < 169s
+        - check: write_outage < 169s
           because: {en: "a slave is promoted, and producers find it at a route refresh", zh: "slave 被提升，生产者刷新路由后找到它"}
         - *kept
       rocketmq-failover: *dead-promoted
       rabbitmq-classic:
-        - check: write_downtime >= 169s
+        - check: write_outage >= 169s
           because: {en: "each queue exists on one node only", zh: "每个队列只存在于一个节点上"}
       rabbitmq-mirrored:
         - check: writes_stopped in 45s..80s
@@ -171,7 +171,7 @@ cases:
       rabbitmq-quorum:
         - check: writes_stopped <= 12s
           because: {en: "the majority elects a new leader", zh: "多数派选出新 leader"}
-        - check: write_downtime in 60s..125s
+        - check: write_outage in 60s..125s
           because: {en: "the dead node's producer waits for missed heartbeats", zh: "连接宕机节点的生产者要等到心跳超时"}
         - *kept
         - *delivered
@@ -185,12 +185,12 @@ cases:
     allowProblems: {rocketmq-failover: [skipped, discarded]}
     expect:
       kafka-acks-1:
-        - check: delivery_downtime >= 3s
+        - check: read_outage >= 3s
           because: {en: "the high watermark waits for the followers", zh: "高水位要等待 follower"}
         - check: lost > 0
           because: {en: "the old leader keeps acknowledging alone", zh: "旧 leader 继续独自确认消息"}
       kafka-acks-all: &isolated-kafka
-        - check: write_downtime in 28s..33s
+        - check: write_outage in 28s..33s
           because: {en: "producers wait for request.timeout.ms", zh: "生产者要等到 request.timeout.ms 超时"}
         - *kept
         - *delivered
@@ -210,7 +210,7 @@ cases:
         - *kept
       rocketmq-dledger:
         - *stalled
-        - check: write_downtime < 169s
+        - check: write_outage < 169s
           because: {en: "a slave is promoted, and producers find it at a route refresh", zh: "slave 被提升，生产者刷新路由后找到它"}
         - *kept
       rocketmq-failover:
@@ -220,7 +220,7 @@ cases:
             en: "since 5.4, a master that drops its slaves can acknowledge the sends of the last 3 s, which were waiting for them"
             zh: "从 5.4 起，master 移除 slave 时可能确认最近 3 秒内正在等待它们的发送"
       rabbitmq-classic:
-        - check: write_downtime >= 169s
+        - check: write_outage >= 169s
           because: {en: "each queue exists on one node only", zh: "每个队列只存在于一个节点上"}
       rabbitmq-mirrored:
         - check: writes_stopped in 45s..80s
@@ -228,7 +228,7 @@ cases:
       rabbitmq-quorum:
         - check: writes_stopped <= 12s
           because: {en: "the majority elects a new leader", zh: "多数派选出新 leader"}
-        - check: write_downtime >= 169s
+        - check: write_outage >= 169s
           because: {en: "the producer on the isolated node stays connected to it", zh: "连接被隔离节点的生产者不会切换节点"}
         - *kept
         - *delivered
@@ -243,18 +243,18 @@ cases:
     models: {kafka: *in-turn}
     expect:
       kafka-acks-1: &rolling-quick
-        - check: write_downtime < 2s
+        - check: write_outage < 2s
           because: {en: "leadership moves as the server shuts down", zh: "服务器关闭时 leader 随即转移"}
       rabbitmq-mirrored: *rolling-quick
       kafka-acks-all: &rolling-safe
-        - check: write_downtime < 2s
+        - check: write_outage < 2s
           because: {en: "leadership moves as the server shuts down", zh: "服务器关闭时 leader 随即转移"}
         - *kept
         - *delivered
       kafka-fsync: *rolling-safe
       rabbitmq-quorum: *rolling-safe
       rocketmq-async: &rolling-single
-        - check: write_downtime >= 3s
+        - check: write_outage >= 3s
           because: {en: "writes wait for the one server that can take them", zh: "写入要等唯一可写的服务器重启"}
       rabbitmq-classic: *rolling-single
       rocketmq-sync-2m2s:
@@ -265,7 +265,7 @@ cases:
             zh: "最迟在 3 秒发送超时后，另一个 master 接收写入"
         - *kept
       rocketmq-dledger: &rolling-promoted
-        - check: write_downtime >= 3s
+        - check: write_outage >= 3s
           because: {en: "producers find the new master only at a route refresh", zh: "生产者刷新路由后才能找到新 master"}
         - *kept
       rocketmq-failover: *rolling-promoted
@@ -525,24 +525,24 @@ cases:
     allowProblems: {rabbitmq-mirrored: [stuck]}
     expect:
       kafka-acks-1: &freeze-1
-        - check: write_downtime in 28s..63s
+        - check: write_outage in 28s..63s
           because:
             en: "producers wait for request.timeout.ms, and twice if they then ask the frozen broker for metadata"
             zh: "生产者要等到 request.timeout.ms 超时；如果随后又向卡住的 broker 请求元数据，则要等两次"
       kafka-acks-all: *freeze-1
       kafka-fsync: *freeze-1
       rocketmq-async: &freeze-2
-        - check: write_downtime >= 84s
+        - check: write_outage >= 84s
           because: {en: "no other server can take the writes", zh: "没有其他服务器可以接收写入"}
       rabbitmq-classic: *freeze-2
       rocketmq-sync-2m2s:
-        - check: read_downtime >= 80s
+        - check: read_outage >= 80s
           because: {en: "the NameServers list the frozen master for 120 s", zh: "卡住的 master 会在 NameServer 中保留 120 秒"}
       rocketmq-dledger:
-        - check: write_downtime < 80s
+        - check: write_outage < 80s
           because: {en: "a slave is promoted, and producers find it at a route refresh", zh: "slave 被提升，生产者刷新路由后找到它"}
       rocketmq-failover:
-        - check: write_downtime >= 84s
+        - check: write_outage >= 84s
           because: {en: "the remaining slave waits for a handshake with the frozen master", zh: "剩下的 slave 一直等待与卡住的 master 握手"}
       rabbitmq-mirrored:
         - check: writes_stopped in 58s..78s
@@ -561,18 +561,18 @@ cases:
     faults: [{name: crash, at: 3s..5s, duration: 45s, action: kill, selector: replica, optional: true}]
     expect:
       kafka-acks-1: &replica-1
-        - check: write_downtime < 2s
+        - check: write_outage < 2s
           because: {en: "writes do not wait for replicas", zh: "写入不等待副本"}
       rocketmq-async: *replica-1
       kafka-acks-all: &replica-2
-        - check: write_downtime in 6s..13s
+        - check: write_outage in 6s..13s
           because: {en: "writes wait until the follower leaves the ISR", zh: "写入要等该 follower 被移出 ISR"}
       kafka-fsync: *replica-2
       rocketmq-sync-2m2s:
-        - check: write_downtime >= 44s
+        - check: write_outage >= 44s
           because: {en: "one master has no slave left, and gives no SEND_OK", zh: "其中一个 master 没有了 slave，不再返回 SEND_OK"}
       rocketmq-failover: &replica-4
-        - check: write_downtime < 2s
+        - check: write_outage < 2s
           because: {en: "two replicas remain, and the crash is detected at once", zh: "还剩两个副本，且宕机被立即发现"}
       rocketmq-dledger: *replica-4
       rabbitmq-mirrored: *replica-4

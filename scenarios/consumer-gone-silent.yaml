@@ -35,15 +35,15 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0]
   rocketmq-crash:
-    - check: read_outage_partial <= 1s
+    - check: read_outage <= 1s
       because:
         en: "the broker notifies the group as soon as the connection closes"
         zh: "连接关闭后 broker 立即通知消费者组"
   rocketmq-silence:
-    - check: read_outage_partial in 85s..135s
+    - check: read_outage in 85s..135s
       because:
         en: "the consumer is removed 120 s after its last heartbeat, which was up to 30 s before the fault"
         zh: "最后一次心跳（最早在故障前 30 秒）之后 120 秒，消费者才被剔除"
   kafka-silence:
-    - check: read_outage_partial in 41s..50s
+    - check: read_outage in 41s..50s
       because: {en: "session.timeout.ms is 45 s", zh: "session.timeout.ms 为 45 秒"}

@@ -38,8 +38,9 @@ func (s *Scenario) Canonical(system string) string {
 	b.WriteString("mqsim.scenario/v1\n")
 	canon(&b, "name", reflect.ValueOf(s.Name))
 	canon(&b, "hardware", reflect.ValueOf(s.HardwareOf(sys)))
-	canon(&b, "workload", reflect.ValueOf(workload.Spec{Streams: sys.Streams, Duration: s.Duration, Warmup: s.Warmup,
-		Drain: s.Drain, OutageThreshold: s.OutageThreshold, SLO: s.SLO}))
+	canon(&b, "workload", reflect.ValueOf(workload.Spec{Streams: sys.Streams, Duration: s.Duration, Warmup: s.Warmup, Drain: s.Drain}))
+	b.WriteString("workload.OutageThreshold=200000000\n") // stored digests have this default of a former key
+	canon(&b, "workload.SLO", reflect.ValueOf(s.SLO))
 	entry := *sys.System
 	entry.Sections = [models.NumSections]models.Settings{} // below, in canonical form
 	entry.Zones = slices.DeleteFunc(slices.Clone(entry.Zones), func(z models.Zone) bool { return z.Implied })

@@ -31,7 +31,7 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0]
   rocketmq-dledger:
-    - check: write_outage in 4.3s..38s
+    - check: writes_stopped in 4.3s..38s
       because:
         en: "detection takes 4 to 6 s, then come the election and a route refresh of up to 30 s"
         zh: "故障检测需要 4 到 6 秒，之后是选举和最长 30 秒的路由刷新"
@@ -40,10 +40,10 @@ expect:
     - check: split_brain == 0s
       because: {en: "a Raft term has only one leader", zh: "一个 Raft 任期内只有一个 leader"}
   rocketmq-dledger-majority-lost:
-    - check: write_outage >= 45s
+    - check: writes_stopped >= 45s
       because: {en: "one broker out of three is not a majority", zh: "三台中只剩一台，不构成多数派"}
   rocketmq-classic:
-    - check: write_outage >= 45s
+    - check: writes_stopped >= 45s
       because: {en: "classic mode does not promote a slave", zh: "经典主从模式不会提升 slave"}
     - check: elections == 0
       because: {en: "classic mode has no elections", zh: "经典主从模式没有选举"}

@@ -72,7 +72,11 @@ func (c *schedule) expectation(n *node, path string, phases []string) (checker.E
 		return e, false
 	}
 	because, seed := e.Because, e.Seed
-	e, err := checker.ParseExpectation(result.Plain(check.text), c.metricNames()...)
+	text, replaced := checker.Migrate(result.Plain(check.text))
+	for _, name := range replaced {
+		c.d.warn(check.at, path, "the metric %s no longer exists, so this check is read as %s; write that instead", name, quoted(text))
+	}
+	e, err := checker.ParseExpectation(text, c.metricNames()...)
 	if err == nil {
 		err = e.Within(during, after)
 	}

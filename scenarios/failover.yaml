@@ -43,26 +43,26 @@ faults:
 expect:
   all: [lost == 0]
   kafka:
-    - check: write_downtime in 12s..23s
+    - check: write_outage in 12s..23s
       because: {en: "a new leader is elected when the 18 s ZooKeeper session expires", zh: "18 秒的 ZooKeeper 会话过期后选出新 leader"}
-    - check: read_downtime in 9s..23s
+    - check: read_outage in 9s..23s
       because: {en: "consumers read from the leader too", zh: "消费者同样从 leader 读取"}
   rocketmq:
-    - check: write_downtime >= 45s
+    - check: write_outage >= 45s
       because: {en: "no slave is promoted, so writes wait for the master", zh: "slave 不会被提升，写入只能等 master 恢复"}
     # Only during the crash: a message that the slave never received waits for the master, and then up to 30 s for a heartbeat.
-    - check: read_downtime <= 31s
+    - check: read_outage <= 31s
       during: crash
       because:
         en: "consumers switch to the slave after a route refresh, every 30 s, and a backoff of 1 s"
         zh: "消费者每 30 秒刷新一次路由，再经过 1 秒退避后切换到 slave"
   rabbitmq-classic:
-    - check: write_downtime >= 45s
+    - check: write_outage >= 45s
       because: {en: "the queue exists on one node only", zh: "队列只存在于一个节点上"}
-    - check: read_downtime >= 45s
+    - check: read_outage >= 45s
       because: {en: "no other node has its messages", zh: "其他节点没有它的消息"}
   rabbitmq-mirrored:
-    - check: write_downtime < 2s
+    - check: write_outage < 2s
       because: {en: "the crash is detected at once, and the oldest mirror is promoted", zh: "宕机会被立即发现，最老的镜像随即被提升"}
-    - check: read_downtime < 2s
+    - check: read_outage < 2s
       because: {en: "the promoted mirror has all messages", zh: "被提升的镜像拥有全部消息"}

@@ -32,19 +32,19 @@ systems:
 faults:
   - {name: restart, at: 10s..12s, duration: 10s, action: client-crash, selector: consumer-0}
 expect:
-  all: [corrupted == 0, phantom == 0, lost == 0, write_outage == 0s]
+  all: [corrupted == 0, phantom == 0, lost == 0, writes_stopped == 0s]
   kafka-eager:
-    - check: read_outage in 25s..38s
+    - check: reads_stopped in 25s..38s
       because:
         en: "the other member revokes its partition and waits for the old member ID to expire"
         zh: "另一个成员也交出了分区，一起等待旧成员 ID 过期"
   kafka-cooperative:
-    - check: read_outage < 1s
+    - check: reads_stopped < 1s
       because: {en: "the other member keeps consuming", zh: "另一个成员继续消费"}
-    - check: read_outage_partial in 42s..50s
+    - check: read_outage in 42s..50s
       because:
         en: "the crashed member's partition is not consumed until its session expires"
         zh: "宕机成员的分区在会话过期之前无人消费"
   kafka-static:
-    - check: read_outage_partial in 9900ms..12s
+    - check: read_outage in 9900ms..12s
       because: {en: "a static member gets its partition back when it restarts", zh: "静态成员重启后直接拿回原来的分区"}

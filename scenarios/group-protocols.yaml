@@ -39,32 +39,32 @@ faults:
   - {name: close, at: 45s..48s, duration: 12s, action: stop, selector: consumer-1}
   - {name: death, at: 70s..73s, action: client-crash, selector: consumer-2}
 expect:
-  all: [corrupted == 0, phantom == 0, lost == 0, write_outage == 0s]
+  all: [corrupted == 0, phantom == 0, lost == 0, writes_stopped == 0s]
   kafka-classic:
-    - check: read_outage in 11s..16s
+    - check: reads_stopped in 11s..16s
       because:
         en: "the rebalance waits for the hung member, and the whole group stops"
         zh: "再均衡要等待卡住的成员，整个组都停止消费"
   kafka-cooperative:
-    - check: read_outage == 0s
+    - check: reads_stopped == 0s
       because:
         en: "the other members keep consuming; the new member waits until the hung one resumes"
         zh: "其他成员继续消费，新成员要等卡住的成员恢复后才能分到分区"
   kafka-consumer:
-    - check: read_outage == 0s
+    - check: reads_stopped == 0s
       because: {en: "members do not wait for each other", zh: "成员之间不需要互相等待"}
-    - check: read_outage_partial <= 6s
+    - check: read_outage <= 6s
       during: close
       because:
         en: "a partition that moves waits for its new owner's next heartbeat"
         zh: "迁移的分区要等新成员的下一次心跳"
-    - check: read_outage_partial in 40s..52s
+    - check: read_outage in 40s..52s
       during: death
       because:
         en: "a crashed consumer remains a member until its session expires"
         zh: "宕机的消费者在会话过期之前仍是组成员"
   kafka-consumer-10s:
-    - check: read_outage_partial in 5s..17s
+    - check: read_outage in 5s..17s
       during: death
       because:
         en: "the session timeout is set on the broker, together with its minimum"

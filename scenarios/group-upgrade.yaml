@@ -33,14 +33,14 @@ faults:
   - {name: first, at: 20s..22s, action: stop, selector: consumer-0}
   - {name: second, at: 40s..42s, action: stop, selector: consumer-1}
 expect:
-  all: [corrupted == 0, phantom == 0, lost == 0, write_outage == 0s]
+  all: [corrupted == 0, phantom == 0, lost == 0, writes_stopped == 0s]
   kafka:
-    - check: read_outage == 0s
+    - check: reads_stopped == 0s
       because: {en: "old and new members consume side by side", zh: "新旧成员可以同时消费"}
-    - check: read_outage_partial <= 11s
+    - check: read_outage <= 11s
       because: {en: "a partition that moves waits for one or two heartbeats", zh: "迁移的分区要等一到两次心跳"}
   kafka-no-migration:
-    - check: read_outage >= 45s
+    - check: reads_stopped >= 45s
       because:
         en: "the new consumers failed with GROUP_ID_NOT_FOUND, and the old ones were shut down"
         zh: "新消费者因 GROUP_ID_NOT_FOUND 异常退出，旧消费者也已关闭"

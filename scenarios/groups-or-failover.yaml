@@ -25,8 +25,8 @@ expect:
     - check: failed_sends == 0
       because: {en: "a failed send is retried on the other group", zh: "发送失败会改发到另一组"}
   dledger:
-    - check: write_downtime in 4s..42s
+    - check: write_outage in 4s..42s
       because: {en: "writes wait for the election and the route refresh", zh: "写入要等选举完成和路由刷新"}
   controller:
-    - check: write_downtime <= 31s
+    - check: write_outage <= 31s
       because: {en: "clients only have to refresh their route", zh: "只需等待客户端刷新路由"}

@@ -31,12 +31,12 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, violations == 0, lost == 0]
   plain:
-    - check: write_outage <= 5s
+    - check: writes_stopped <= 5s
       because:
         en: "messages are still stored, with FLUSH_SLAVE_TIMEOUT or SLAVE_NOT_AVAILABLE"
         zh: "消息仍会保存，只是返回 FLUSH_SLAVE_TIMEOUT 或 SLAVE_NOT_AVAILABLE"
   transactions:
-    - check: write_outage >= 20s
+    - check: writes_stopped >= 20s
       because: {en: "any status other than SEND_OK rolls the transaction back", zh: "只要不是 SEND_OK，事务就会回滚"}
   undecided:
     - check: e2e_p99 in 30s..70s

@@ -25,15 +25,15 @@ systems:
   rabbitmq: {like: rabbitmq-no-heartbeat, broker: {heartbeat: 60}}
 expect:
   kafka:
-    - check: write_downtime in 29s..35s
+    - check: write_outage in 29s..35s
       because: {en: "the producer waits for request.timeout.ms", zh: "生产者要等到 request.timeout.ms"}
   kafka-max-idle:
-    - check: write_downtime == 0s
+    - check: write_outage == 0s
       because: {en: "the producer closes the connection first", zh: "生产者先主动关闭了连接"}
   rabbitmq-no-heartbeat:
-    - check: write_downtime > 45s
+    - check: write_outage > 45s
       because: {en: "nothing tells the client that the connection is gone", zh: "客户端无从得知连接已经失效"}
   rabbitmq:
-    - check: write_downtime == 0s
+    - check: write_outage == 0s
       because: {en: "a heartbeat every 30 s keeps the connection in use", zh: "每 30 秒一次的心跳让连接保持活跃"}
 allowProblems: {rabbitmq-no-heartbeat: [writes-unrecovered, failed-without-fault]}

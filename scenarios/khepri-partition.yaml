@@ -47,7 +47,7 @@ expect:
     - check: nacked >= 900
       because: {en: "the other side knows the queue but cannot reach it", zh: "另一侧知道该队列存在，但无法访问"}
   rabbitmq-mnesia-pause-minority:
-    - check: write_outage of producer-0 in 10s..17s
+    - check: writes_stopped of producer-0 in 10s..17s
       because:
         en: "the node pauses when it detects that it is in a minority, and restarts after the partition heals"
         zh: "节点发现自己处于少数派后暂停，分区恢复后重新启动"

@@ -7,7 +7,6 @@ import (
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker"
-	"github.com/mqsim/mqsim/result"
 )
 
 // This file finds at load time what would be INVALID, or say nothing, in every run: faults that no host can
@@ -124,13 +123,7 @@ func (c *schedule) disjoint(o *object, f *faults.Spec, s *System) {
 	}
 }
 
-// spans are the metrics whose value is at most the window.
-var spans = []string{"write_outage", "read_outage", "write_outage_partial", "read_outage_partial", "write_unavailable", "read_unavailable"}
-
-// says checks that a check can fail in this system: that its fault happens there, that its bound is inside of
-// what a run can give.
-//
-//nolint:gocyclo // older than the limit; only a type in its signature has moved
+// says checks that a check can fail in this system: that its fault happens there, and that it does not compare the system with itself.
 func (c *schedule) says(s *System, e checker.Expectation, n *node, path string) bool {
 	for _, name := range []string{e.During, e.After, faultScope(e.Left)} {
 		if spec, ok := c.specs[name]; ok && !concerns(spec, s.Name) {
@@ -140,25 +133,8 @@ func (c *schedule) says(s *System, e checker.Expectation, n *node, path string) 
 			return false
 		}
 	}
-	if e.Right != nil {
-		if e.Right.System == s.Name && e.Left.Name() == e.Right.Name() && e.Left.Scope == e.Right.Scope {
-			c.d.fail(n.at, path, "%s: compares %s with itself", quoted(e.Check), s.Name)
-			return false
-		}
-		return true
-	}
-	window := result.Seconds(int64(c.duration - c.warmup))
-	switch m := e.Left.Metric.Name; {
-	case slices.Contains(spans, m) && ((e.Op == checker.LessEqual && e.Low.Cmp(window) >= 0) || (e.Op == checker.Less && e.Low.Cmp(window) > 0) ||
-		(e.Op == checker.In && e.Low <= 0 && e.High.Cmp(window) >= 0)):
-		c.d.fail(n.at, path, "%s: this check can never fail, because the measurement window is %s long", quoted(e.Check), c.duration-c.warmup)
-		return false
-	case slices.Contains(spans, m) && ((e.Op == checker.Greater && e.Low.Cmp(window) >= 0) ||
-		((e.Op == checker.GreaterEqual || e.Op == checker.In) && e.Low.Cmp(window) > 0)):
-		c.d.fail(n.at, path, "%s: this check can never pass, because the measurement window is %s long", quoted(e.Check), c.duration-c.warmup)
-		return false
-	case m == "failover" && !e.All && (e.Op == checker.Less || e.Op == checker.LessEqual) && !c.faulty(s):
-		c.d.fail(n.at, path, "%s: this check can never fail, because no fault applies to %s", quoted(e.Check), s.Name)
+	if e.Right != nil && e.Right.System == s.Name && e.Left.Name() == e.Right.Name() && e.Left.Scope == e.Right.Scope {
+		c.d.fail(n.at, path, "%s: compares %s with itself", quoted(e.Check), s.Name)
 		return false
 	}
 	return true
@@ -173,14 +149,4 @@ func faultScope(r checker.Ref) string {
 
 func concerns(list []string, system string) bool {
 	return len(list) == 0 || slices.Contains(list, system)
-}
-
-// faulty says whether a fault concerns a system.
-func (c *schedule) faulty(s *System) bool {
-	for _, name := range c.faults {
-		if systems, read := c.specs[name]; read && concerns(systems, s.Name) {
-			return true
-		}
-	}
-	return false
 }

@@ -54,12 +54,12 @@ expect:
   rocketmq-sync:
     - check: lost == 0
       because: {en: "SEND_OK means that the slave has the message", zh: "SEND_OK 表示 slave 已收到消息"}
-    - check: write_outage >= 5s
+    - check: writes_stopped >= 5s
       because: {en: "writes stall until the operator promotes the slave", zh: "运维人员提升 slave 之前无法写入"}
   rabbitmq-mirrored:
     - check: lost == 0
       because: {en: "every mirror has all confirmed messages", zh: "每个镜像都有全部已确认的消息"}
-    - check: write_outage in 7500ms..13s
+    - check: writes_stopped in 7500ms..13s
       because: {en: "detection takes 1 to 1.25 times net_ticktime", zh: "故障检测需要 net_ticktime 的 1 到 1.25 倍时间"}
   rabbitmq-plain:
     - check: lost >= 700

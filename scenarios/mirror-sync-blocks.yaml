@@ -36,12 +36,12 @@ operations:
 expect:
   all: [corrupted == 0, phantom == 0, violations == 0, lost == 0]
   rabbitmq-no-sync:
-    - check: write_outage == 0s
+    - check: writes_stopped == 0s
       because: {en: "no synchronisation takes place", zh: "没有进行同步"}
   rabbitmq-sync:
-    - check: write_outage >= 500ms
+    - check: writes_stopped >= 500ms
       because:
         en: "the queue is blocked while it copies 6,000 messages of 1 KiB to its mirrors"
         zh: "队列向镜像复制 6,000 条 1 KiB 的消息，期间处于阻塞状态"
-    - check: read_outage >= 500ms
+    - check: reads_stopped >= 500ms
       because: {en: "consumers are blocked as well", zh: "消费者同样被阻塞"}

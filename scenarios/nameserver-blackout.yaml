@@ -36,21 +36,21 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0]
   rocketmq-nameservers-only:
-    - check: write_outage == 0s
+    - check: writes_stopped == 0s
       because: {en: "producers use their cached route", zh: "生产者使用缓存的路由"}
-    - check: read_outage == 0s
+    - check: reads_stopped == 0s
       because: {en: "consumers use their cached route", zh: "消费者使用缓存的路由"}
   rocketmq-then-master:
-    - check: write_outage <= 1s
+    - check: writes_stopped <= 1s
       because:
         en: "a send to the crashed group fails at once and is retried on the other group"
         zh: "发往宕机 broker 组的请求立即失败，并改发到另一组"
-    - check: read_outage_partial >= 45s
+    - check: read_outage >= 45s
       because:
         en: "without a route update, consumers do not switch to the slave"
         zh: "路由无法更新，消费者不会切换到 slave"
   rocketmq-master-only:
-    - check: read_outage_partial <= 34s
+    - check: read_outage <= 34s
       because:
         en: "consumers switch to the slave at their next route refresh"
         zh: "消费者在下一次刷新路由时切换到 slave"

@@ -93,7 +93,7 @@ expect:
       because:
         en: "transient messages in an unreplicated queue do not survive a node crash"
         zh: "单副本队列中的非持久化消息在节点宕机后会丢失"
-    - check: write_outage < 15s
+    - check: writes_stopped < 15s
       because:
         en: "without confirms the publisher notices only a full socket, or a node that refuses connections"
         zh: "没有发布确认，发布者只能察觉 socket 写满或节点拒绝连接"

@@ -59,7 +59,7 @@ expect:
       because:
         en: "the other two in-sync replicas have the messages in their page caches"
         zh: "另外两个同步副本的页缓存中还有这些消息"
-    - check: failover in 25s..36s
+    - check: writes_stopped in 25s..36s
       because:
         en: "request.timeout.ms (30 s) is longer than the 12 to 20 s until the election"
         zh: "request.timeout.ms（30 秒）比选举所需的 12 到 20 秒更长"
@@ -93,10 +93,10 @@ expect:
   rabbitmq-mirrored:
     - check: lost == 0
       because: {en: "a message is confirmed only when every mirror has it", zh: "所有镜像都收到消息后才会确认"}
-    - check: write_outage in 40s..60s
+    - check: writes_stopped in 40s..60s
       because:
         en: "a power loss is detected after net_ticktime (60 to 75 s), or when the machine is back"
         zh: "断电要经过 net_ticktime（60 到 75 秒）或等机器恢复后才会被发现"
   rabbitmq-tick-10:
-    - check: write_outage <= 25s
+    - check: writes_stopped <= 25s
       because: {en: "the failure is detected after 10 to 12.5 s", zh: "10 到 12.5 秒后检测到故障"}

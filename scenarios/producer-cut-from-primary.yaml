@@ -45,32 +45,32 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0]
   kafka:
-    - check: write_outage of producer-0 >= 30s
+    - check: writes_stopped of producer-0 >= 30s
       because:
         en: "the producer fails until the partition heals and it retries"
         zh: "生产者要等分区恢复并重试后才能成功"
     - check: elections == 0
       because: {en: "the brokers see no failure", zh: "broker 没有感知到任何故障"}
   rocketmq-1-group:
-    - check: write_outage of producer-0 >= 29s
+    - check: writes_stopped of producer-0 >= 29s
       because: {en: "there is no other broker group", zh: "没有其他 broker 组可用"}
   rocketmq-2-groups:
-    - check: write_outage of producer-0 <= 29s
+    - check: writes_stopped of producer-0 <= 29s
       because:
         en: "each failed connection attempt blocks one of a few threads for 3 s"
         zh: "每次连接失败都会占用一个线程 3 秒，而线程只有几个"
   rocketmq-2-groups-5.3:
-    - check: write_outage of producer-0 <= 7s
+    - check: writes_stopped of producer-0 <= 7s
       because:
         en: "after one 3 s timeout the producer uses the other broker group"
         zh: "一次 3 秒超时之后，生产者改发到另一个 broker 组"
   rabbitmq-plain:
-    - check: write_outage of producer-0 >= 30s
+    - check: writes_stopped of producer-0 >= 30s
       because:
         en: "with a 60 s heartbeat, the partition heals before the client detects it"
         zh: "心跳为 60 秒，客户端还没发现故障，分区就已恢复"
   rabbitmq-heartbeat-5:
-    - check: write_outage of producer-0 <= 15s
+    - check: writes_stopped of producer-0 <= 15s
       because:
         en: "the connection times out after 10 s, and the client connects to another node"
         zh: "连接在 10 秒后超时，客户端改连其他节点"

@@ -38,17 +38,17 @@ faults:
 expect:
   all: [lost == 0]
   kafka:
-    - check: write_downtime in 7s..11s
+    - check: write_outage in 7s..11s
       because: {en: "the controller fences the broker after 9 s without a heartbeat", zh: "controller 在 9 秒没有收到心跳后隔离该 broker"}
     - check: kept_throughput >= 1950
       because: {en: "the producers buffer and retry for longer than the outage", zh: "生产者缓冲和重试的时间长于中断时间"}
   rocketmq:
-    - check: write_downtime <= 31s
+    - check: write_outage <= 31s
       because: {en: "producers refresh their route every 30 s", zh: "生产者每 30 秒刷新一次路由"}
     - check: kept_throughput < 1950
       because: {en: "sends with the old route use up their retries and fail", zh: "使用旧路由的发送会耗尽重试次数而失败"}
   rabbitmq:
-    - check: write_downtime < 1s
+    - check: write_outage < 1s
       because: {en: "the followers see the connection close, and elect a leader", zh: "follower 立即感知到连接关闭并选出新 leader"}
     - check: kept_throughput >= 1950
       because: {en: "only the sends in flight to the dead node fail", zh: "只有发往宕机节点的在途消息会发送失败"}

@@ -45,7 +45,7 @@ expect:
   rocketmq-sync:
     - check: lost == 0
       because: {en: "SEND_OK means that the slave has the message", zh: "SEND_OK 表示 slave 已收到消息"}
-    - check: write_outage >= 8s
+    - check: writes_stopped >= 8s
       because: {en: "there is no failover until the operator acts", zh: "运维人员介入之前不会切换"}
   rocketmq-5.3-sync-2:
     - check: lost == 0

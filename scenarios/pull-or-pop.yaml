@@ -34,13 +34,13 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0, skipped == 0]
   rocketmq-pull:
-    - check: read_outage_partial >= 60s
+    - check: read_outage >= 60s
       during: hang
       because: {en: "no other consumer reads the hung consumer's queues", zh: "卡住的消费者所持有的队列无人消费"}
     - check: duplicates == 0
       because: {en: "consumers report their offsets to the new master", zh: "消费者会把位点上报给新 master"}
   rocketmq-pop:
-    - check: read_outage_partial <= 1s
+    - check: read_outage <= 1s
       during: hang
       because: {en: "the other consumer reads from all queues", zh: "另一个消费者可以消费所有队列"}
     - check: redelivered >= 1

@@ -42,7 +42,7 @@ operations:
 expect:
   all: [corrupted == 0, violations == 0]
   rabbitmq-mirrored:
-    - check: write_outage >= 700ms
+    - check: writes_stopped >= 700ms
       during: rejoin
       because:
         en: "the queue is blocked while it copies 1 MB of backlog at 1 MB/s to the restarted node"
@@ -54,14 +54,14 @@ expect:
     - check: split_brain >= 10s
       because: {en: "the queue has two masters", zh: "同一个队列出现了两个 master"}
   rabbitmq-quorum:
-    - check: write_outage == 0s
+    - check: writes_stopped == 0s
       during: rejoin
       because: {en: "the member catches up in the background", zh: "成员在后台追赶，不影响服务"}
     - check: lost == 0
       because: {en: "confirmed messages are on the disks of a majority", zh: "已确认的消息已在多数成员上落盘"}
     - check: split_brain == 0s
       because: {en: "a minority cannot confirm messages", zh: "少数派无法确认消息"}
-    - check: write_outage in 5s..12s
+    - check: writes_stopped in 5s..12s
       because:
         en: "the failure detector (aten) polls every 5 s, and a follower then waits 5 to 6 s"
         zh: "故障检测器（aten）每 5 秒检查一次，之后 follower 还要再等 5 到 6 秒"

@@ -31,14 +31,14 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0, skipped == 0, duplicates == 0, elections == 0]
   kafka-own-rack:
-    - check: read_outage < 1500ms
+    - check: reads_stopped < 1500ms
       during: cut
       because: {en: "the consumer does not fetch from the leader", zh: "消费者不从 leader 拉取"}
     - check: e2e_p50 > kafka-leader.e2e_p50
       during: steady
       because: {en: "a follower learns the high watermark one fetch later", zh: "follower 要晚一次拉取才能得知高水位"}
   kafka-leader:
-    - check: read_outage > 10s
+    - check: reads_stopped > 10s
       because:
         en: "no replica is in the consumer's rack, so it depends on the unreachable leader"
         zh: "消费者所在机架没有副本，只能依赖连不上的 leader"

@@ -28,13 +28,13 @@ operations:
   - {name: deploy, at: 10s, do: restart-client, selector: consumer-0+consumer-1+consumer-2, took: 3s, pause: 15s}
 expect:
   kafka-eager:
-    - check: read_outage of orders > 3s
+    - check: reads_stopped of orders > 3s
       because: {en: "all members stop until the slow one rejoins", zh: "所有成员都要停下来等最慢的成员重新加入"}
   kafka-cooperative:
-    - check: read_outage of orders < 1s
+    - check: reads_stopped of orders < 1s
       because: {en: "the other members keep their partitions", zh: "其他成员保留自己的分区"}
   kafka-static:
-    - check: read_outage of orders < 1s
+    - check: reads_stopped of orders < 1s
       because: {en: "there is no rebalance", zh: "不会发生再均衡"}
-    - check: read_outage_partial of orders < 5s
+    - check: read_outage of orders < 5s
       because: {en: "a partition waits only while its consumer is down", zh: "分区只在它的消费者停机期间等待"}

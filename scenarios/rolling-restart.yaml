@@ -55,17 +55,17 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0]
   kafka:
-    - check: write_outage <= 2s
+    - check: writes_stopped <= 2s
       because: {en: "leadership moves before the broker stops", zh: "broker 停止之前 leader 已经迁移"}
   kafka-no-controlled-shutdown:
-    - check: write_outage in 300ms..5s
+    - check: writes_stopped in 300ms..5s
       because: {en: "the leader stops before a new one is elected", zh: "旧 leader 停止之后才开始选举新 leader"}
   rocketmq:
-    - check: write_outage >= 10s
+    - check: writes_stopped >= 10s
       because: {en: "no slave takes over while the master restarts", zh: "master 重启期间没有 slave 接管"}
   rocketmq-2-groups:
-    - check: write_outage <= 4s
+    - check: writes_stopped <= 4s
       because: {en: "the other broker group accepts the messages", zh: "另一个 broker 组接收了消息"}
   rabbitmq-mirrored:
-    - check: write_outage <= 5s
+    - check: writes_stopped <= 5s
       because: {en: "a synchronised mirror is promoted each time", zh: "每次都会提升一个已同步的镜像"}

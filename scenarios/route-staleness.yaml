@@ -37,7 +37,7 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0]
   rocketmq-crash:
-    - check: write_served >= 95%
+    - check: write_availability >= 95%
       because:
         en: "when a connection is refused, the send is retried on the other group at once"
         zh: "连接被拒绝后，消息立即改发到另一个 broker 组"
@@ -50,12 +50,12 @@ expect:
       because:
         en: "a send to an unreachable broker waits for sendMsgTimeout"
         zh: "发往失联 broker 的消息要等 sendMsgTimeout 超时"
-    - check: write_served <= 70%
+    - check: write_availability <= 70%
       because:
         en: "the broker stays in the route for 120 s, and each attempt wastes 3 s before the other group is tried"
         zh: "该 broker 在路由中保留 120 秒，每次都要先等 3 秒才会改发到另一组"
   rocketmq-silence-latency:
-    - check: write_served >= 85%
+    - check: write_availability >= 85%
       because:
         en: "after one or two failed sends, each producer avoids the group"
         zh: "每个生产者失败一两次后就会规避该 broker 组"

@@ -25,25 +25,24 @@ import (
 
 // Scenario is a validated scenario with all defaults applied.
 type Scenario struct {
-	Name            string
-	File            string // as given to Load
-	OnDisk          bool   // for the caller to set: File is a file of the user's, not one of the library
-	TitleText       result.Text
-	LessonText      result.Text
-	Teaches         []string // question ids
-	Seed            uint64
-	MaxOtherSeeds   int // limits the other seeds that a run of a costly scenario gets by default; 0: no limit; or NoOtherSeeds
-	Assumed         Assumed
-	Duration        sim.Time
-	Warmup          sim.Time
-	Drain           workload.Drain
-	OutageThreshold sim.Time
-	SLO             sim.Time
-	Hardware        Hardware  // of the systems without their own; see HardwareOf
-	Systems         []*System // in order of the file
-	Faults          []faults.Spec
-	Operations      []faults.Operation
-	Setup           []faults.Operation
+	Name          string
+	File          string // as given to Load
+	OnDisk        bool   // for the caller to set: File is a file of the user's, not one of the library
+	TitleText     result.Text
+	LessonText    result.Text
+	Teaches       []string // question ids
+	Seed          uint64
+	MaxOtherSeeds int // limits the other seeds that a run of a costly scenario gets by default; 0: no limit; or NoOtherSeeds
+	Assumed       Assumed
+	Duration      sim.Time
+	Warmup        sim.Time
+	Drain         workload.Drain
+	SLO           sim.Time
+	Hardware      Hardware  // of the systems without their own; see HardwareOf
+	Systems       []*System // in order of the file
+	Faults        []faults.Spec
+	Operations    []faults.Operation
+	Setup         []faults.Operation
 	// Warnings are settings that were accepted without effect, and the like.
 	Warnings Problems
 	// Variant is the value for which Vary made this copy; "" in any other scenario.
@@ -145,8 +144,7 @@ func concerning(list []faults.Operation, system string) []faults.Operation {
 
 // Workload is the load of one system.
 func (s *Scenario) Workload(sys *System) workload.Spec {
-	return workload.Spec{Streams: sys.Streams, Duration: s.Duration, Warmup: s.Warmup, Drain: s.Drain,
-		OutageThreshold: s.OutageThreshold, SLO: s.SLO}
+	return workload.Spec{Streams: sys.Streams, Duration: s.Duration, Warmup: s.Warmup, Drain: s.Drain, SLO: s.SLO}
 }
 
 // Config is what the model of a system is built from.
@@ -356,7 +354,7 @@ func (s *Scenario) clock(o *object) {
 		}
 		n.done()
 	}
-	s.OutageThreshold = o.positive("outageThreshold", workload.DefaultOutageThreshold)
+	o.dropFormerThreshold()
 	s.SLO = o.positive("slo", workload.DefaultSLO)
 }
 

@@ -35,10 +35,10 @@ expect:
       because:
         en: "the flush exceeds syncFlushTimeout (5 s), but the messages are stored"
         zh: "刷盘超过了 syncFlushTimeout（5 秒），但消息已经保存"
-    - check: write_outage >= 4s
+    - check: writes_stopped >= 4s
       because: {en: "no response is sent before the timeout", zh: "超时之前不会返回响应"}
   rocketmq-async-flush:
     - check: send_status.FLUSH_DISK_TIMEOUT == 0
       because: {en: "sends do not wait for the disk", zh: "发送不等待刷盘"}
-    - check: write_outage < 1s
+    - check: writes_stopped < 1s
       because: {en: "the page cache absorbs the writes", zh: "消息写入页缓存即可返回"}

@@ -26,12 +26,12 @@ faults:
 expect:
   all:
     - elections == 0
-    - check: write_downtime >= 34s
+    - check: write_outage >= 34s
       because: {en: "the slave is not promoted", zh: "slave 不会被提升为 master"}
   default:
-    - check: read_downtime <= 34s
+    - check: read_outage <= 34s
       because: {en: "the consumer refreshes its route every 30 s", zh: "消费者每 30 秒刷新一次路由"}
   slave-read-enable:
-    - check: read_downtime == 0s
+    - check: read_outage == 0s
       because: {en: "the master had already redirected the consumer to the slave", zh: "master 此前已让消费者改读 slave"}
 allowProblems: {default: [lost, writes-unrecovered], slave-read-enable: [lost, writes-unrecovered]}

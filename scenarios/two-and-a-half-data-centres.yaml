@@ -34,11 +34,11 @@ faults:
 expect:
   all: [lost == 0]
   kafka-tiebreaker:
-    - check: write_downtime < 20s
+    - check: write_outage < 20s
       because: {en: "the controllers in dc2 and at the third site are a majority", zh: "dc2 和第三个站点的 controller 构成多数派"}
     - check: p50 < 30ms
       during: steady
       because: {en: "no write waits for the third site", zh: "写入不需要等待第三个站点"}
   kafka-two-sites:
-    - check: write_downtime > 35s
+    - check: write_outage > 35s
       because: {en: "two of the three controllers are in dc1", zh: "三个 controller 中有两个在 dc1"}

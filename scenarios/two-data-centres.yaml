@@ -25,4 +25,4 @@ systems:
 faults:
   - {name: outage, at: 10s, duration: 35s, action: kill, selector: zone(dc1)}
 expect:
-  all: [lost == 0, write_downtime > 35s]
+  all: [lost == 0, write_outage > 35s]

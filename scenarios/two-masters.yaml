@@ -30,7 +30,7 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0, elections == 0]
   rocketmq-any-queue:
-    - check: write_outage <= 3500ms
+    - check: writes_stopped <= 3500ms
       because:
         en: "the other group accepts the messages; only a send in flight on the closed connection may wait 3 s"
         zh: "另一个 broker 组接收了消息，只有连接关闭时在途的那一条可能要等 3 秒"
@@ -41,7 +41,7 @@ expect:
       because:
         en: "a send with a queue selector is not retried, so half of the keys fail until the route refresh"
         zh: "使用队列选择器的发送不会重试，刷新路由之前一半的 key 会失败"
-    - check: write_outage <= 3500ms
+    - check: writes_stopped <= 3500ms
       because: {en: "keys on the other group wait for at most one send that times out", zh: "映射到另一个 broker 组的 key 最多等待一次发送超时"}
   rocketmq-order-topic:
     - check: reordered == 0

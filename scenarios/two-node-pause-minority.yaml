@@ -35,15 +35,15 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, violations == 0, lost == 0]
   rabbitmq-2-nodes:
-    - check: write_outage >= 19s
+    - check: writes_stopped >= 19s
       because:
         en: "the surviving node is not a majority, so it pauses until the other one returns"
         zh: "剩下的节点不构成多数派，会一直暂停到另一个节点恢复"
   rabbitmq-3-nodes:
-    - check: write_outage < 2s
+    - check: writes_stopped < 2s
       because: {en: "two nodes out of three are a majority", zh: "三个节点还剩两个，构成多数派"}
   rabbitmq-2-nodes-ignore:
-    - check: write_outage < 2s
+    - check: writes_stopped < 2s
       because:
         en: "no node pauses, but a partition would cause a split brain"
         zh: "没有节点会暂停，但发生网络分区时会脑裂"

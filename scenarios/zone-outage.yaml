@@ -30,10 +30,10 @@ faults:
 expect:
   all: [lost == 0]
   kafka-rack-aware:
-    - check: write_downtime < 20s
+    - check: write_outage < 20s
       because: {en: "two replicas are outside the failed zone", zh: "有两个副本在故障可用区之外"}
     - check: cross_zone_bytes > 1MB
       because: {en: "both followers are in other zones than the leader", zh: "两个 follower 都与 leader 不在同一可用区"}
   kafka-no-racks:
-    - check: write_downtime > 35s
+    - check: write_outage > 35s
       because: {en: "two of the three replicas are in the failed zone", zh: "三个副本中有两个在故障可用区"}

@@ -25,7 +25,7 @@ func ListCandidates(model []models.Cure, sc *scenarios.Scenario, sys *scenarios.
 	expired := overloaded && !slices.ContainsFunc(r.Losses, func(l result.Loss) bool { return l.Cause != "retention" }) &&
 		!slices.ContainsFunc(sc.FaultsOf(sys.Name), func(f faults.Spec) bool { return faults.KindOf(f.Action).ShiftsClock })
 	against := func(m models.Cure, metrics ...string) models.Cure {
-		m.Against = append([]string{"read_lagging", "read_degraded"}, metrics...)
+		m.Against = append([]string{"peak_lag", "read_availability"}, metrics...)
 		return m
 	}
 	parked := deadLetterQueue(sc, sys)
@@ -44,7 +44,7 @@ func ListCandidates(model []models.Cure, sc *scenarios.Scenario, sys *scenarios.
 		fasterLinks(sc, sys),
 		against(scaleOut).Given("slow-consumer").Last(),
 		against(withPrefetch(scaleOut, model)).Given("slow-consumer").Last(),
-		models.Mitigation([]string{"write_degraded"}, "the application learns of a failure only after it has sent later messages",
+		models.Mitigation([]string{"write_availability"}, "the application learns of a failure only after it has sent later messages",
 			"producer.send=async").Given(slowWrites...).If(sendsOneByOne(sys)),
 		moreThreads(sc, sys).Given(slowWrites...).If(r.Metrics["write_downtime"] <= result.Int(1)), // more sends would be caught in it
 	}, Upgrades(r, sys.Table))
@@ -67,7 +67,7 @@ var slowWrites = []string{"slow-network", "slow-replica", "disk-slow"}
 // moreThreads returns the mitigation for applications that send synchronously from a few threads.
 func moreThreads(sc *scenarios.Scenario, sys *scenarios.System) models.Cure {
 	const threads = 64
-	m := models.Mitigation([]string{"write_degraded"}, "the application needs that many threads, and each send is still slow").Whole()
+	m := models.Mitigation([]string{"write_availability"}, "the application needs that many threads, and each send is still slow").Whole()
 	m.Action = i18n.Textf("sending from %d threads per producer", threads)
 	for i, s := range sys.Streams {
 		_, partitions := sc.SizePaths(sys, i, 0)

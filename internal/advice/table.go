@@ -107,7 +107,7 @@ func Tabulate(subject Subject, full bool) (helpful, rejected []result.Advice) {
 }
 
 func (t *table) newRow(m models.Cure, runs []*result.Result) row {
-	r := row{Cure: m, runs: runs, worst: impact.MeasureWorstSeed(t.Result, runs)}
+	r := row{Cure: m, runs: runs, worst: impact.MeasureWorstSeed(runs)}
 	r.credited = r.worst
 	r.credited.Harms = maps.Clone(r.worst.Harms)
 	for _, f := range t.figures {
@@ -337,8 +337,8 @@ func (t *table) listEffects(r row) (list []result.Advice) {
 		a := common
 		a.For = f.Target()
 		a.Seeds = slices.Concat(common.Seeds[shown:], common.Seeds[:shown])
-		a.Before, a.After = f.Measure(t.unchanged.runs[shown]), f.Measure(r.runs[shown])
-		a.Worst = f.Measure(f.FindWorst(r.runs))
+		a.Before, a.After = f.Value(t.unchanged.runs[shown]), f.Value(r.runs[shown])
+		a.Worst = f.Value(f.FindWorst(r.runs))
 		if in := impact.FindLongest(t.unchanged.runs[shown], f.Side, f.Kind); in != nil {
 			a.Open = in.Open
 		}

@@ -14,7 +14,6 @@ const outcomes = models.Unknown + 1
 type tally struct {
 	due       [outcomes]int64 // sends that fell due, by what became of them
 	load      int64           // those that are no backlog
-	inTime    int64           // ... and were acked within slo
 	missed    int64           // sends that fell due and never began
 	answered  [outcomes]int64 // sends that ended
 	nacked    int64
@@ -25,10 +24,6 @@ type tally struct {
 	delivered   int64 // first deliveries: to anybody, of a selected group to that group
 	duplicates  int64
 	redelivered int64
-
-	// Of messages that were acked, over all groups that read before the drain: those that a group is owed,
-	// and those that it received within slo of their ack.
-	owed, received int64
 }
 
 // gauge holds everything that is counted about a selection, by cell.
@@ -42,7 +37,7 @@ type gauge struct {
 	e2e      spans     // of first deliveries to a group: due to delivery
 	lag      []int64   // messages that wait for the group that lags most, at the end of each cell
 
-	writes, reads service
+	writes, reads *service
 	flow          *flow // of the whole run; nil with a selection
 }
 
@@ -52,13 +47,14 @@ func (f *facts) countAll() *gauge {
 	g := f.count(found, nil)
 	f.find(found)
 	f.ledger = ledger.New(ledger.Run{
-		History: f.h, Warmup: f.Warmup, Duration: f.Duration, Ended: f.Ended, SLO: f.SLO, Findings: found.labelled,
+		History: f.h, Warmup: f.Warmup, Duration: f.Duration, Ended: f.Ended, SLO: f.SLO, Unpaced: f.Unpaced, Findings: found.labelled,
 		Unreachable: f.Unreachable, BlockedUntil: f.BlockedUntil,
 	})
+	g.countServices()
 	return g
 }
 
-// count goes once over the deliveries, the acks and the sends. Without a selection it also inspects the
+// count goes once over the deliveries, the sends and the acks. Without a selection it also inspects the
 // deliveries.
 func (f *facts) count(found *findings, sel *selection) *gauge {
 	n := len(f.cells.from)
@@ -69,16 +65,13 @@ func (f *facts) count(found *findings, sel *selection) *gauge {
 	for i := range g.statuses {
 		g.statuses[i] = make([]int64, n)
 	}
-	reads, writes := newReadWatch(f, sel), newWriteWatch(f)
-	g.countDeliveries(reads)
-	g.countAcks(reads, writes)
-	g.countSends(writes)
-	g.countAbsences(reads, writes)
-	g.writes, g.reads, g.lag = writes.service(), reads.service(sel), reads.lag()
+	g.countDeliveries()
+	g.countSends()
+	g.lag = g.countLag()
 	return g
 }
 
-func (g *gauge) countDeliveries(reads *readWatch) {
+func (g *gauge) countDeliveries() {
 	at, due := g.cells.finger(), g.cells.finger()
 	first := workload.FirstOfAll
 	if g.sel.oneGroup() {
@@ -95,7 +88,6 @@ func (g *gauge) countDeliveries(reads *readWatch) {
 		}
 		group := g.h.Consumers[d.Consumer].Group
 		slot := g.slot(group, d.Part)
-		reads.event(group, slot, d.At)
 		if d.Flags&workload.Corrupted != 0 {
 			if inspect != nil {
 				inspect.corrupted(k, d)
@@ -121,29 +113,12 @@ func (g *gauge) countDeliveries(reads *readWatch) {
 			g.e2e.add(d.At-s.Due, due.at(s.Due))
 		}
 	}
-	reads.finish()
 	if inspect != nil {
 		inspect.finish()
 	}
 }
 
-func (g *gauge) countAcks(reads *readWatch, writes *writeWatch) {
-	at := g.cells.finger()
-	for _, id := range g.h.Acked {
-		s := g.h.Send(id)
-		if !g.sel.sent(id, s) {
-			continue
-		}
-		writes.event(writes.stream(id, s.Part), s.Done)
-		t := &g.tallies[at.at(s.Done)]
-		for _, group := range g.h.Audience(id) {
-			reads.want(group, id, s, &at, t)
-		}
-	}
-	writes.finish()
-}
-
-func (g *gauge) countSends(writes *writeWatch) {
+func (g *gauge) countSends() {
 	if g.sel.all() {
 		g.flow = g.newFlow(g.found)
 	}
@@ -167,10 +142,8 @@ func (g *gauge) countSends(writes *writeWatch) {
 			if !s.Backlog() {
 				t.load++
 				if outcome == models.Acked {
-					t.inTime += flag(s.Done-s.Due <= g.SLO)
 					g.latency.add(s.Done-s.Due, cell)
 				}
-				writes.want(writes.stream(id, s.Part), s.Due, s.Done)
 			}
 			cell = done.at(s.Done)
 			t = &g.tallies[cell]
@@ -188,7 +161,6 @@ func (g *gauge) countSends(writes *writeWatch) {
 	for k := range g.h.Missed {
 		if m := &g.h.Missed[k]; g.sel.missed(m) {
 			g.tallies[g.cells.at(m.Due)].missed++
-			writes.want(writes.stream(sim.NewMsgID(uint32(m.Producer), 0), m.Part), m.Due, m.Until)
 		}
 	}
 	for _, r := range g.h.Repeated {
@@ -196,37 +168,6 @@ func (g *gauge) countSends(writes *writeWatch) {
 			t := &g.tallies[g.cells.at(r.At)]
 			t.nacked += flag(r.Nacked)
 			t.returned += flag(r.Returned)
-		}
-	}
-}
-
-// countAbsences makes a gap of the time for which a fault has stopped a client of a served session.
-func (g *gauge) countAbsences(reads *readWatch, writes *writeWatch) {
-	for _, s := range g.h.Stalls {
-		if s.Read {
-			reads.groups[s.Client].full.want(s.From, s.To)
-		} else if s.Part == workload.NoPart && g.sel.missed(&workload.Miss{Producer: uint16(s.Client), Part: s.Part}) {
-			writes.want(writes.writeStreamOf(s.Client, s.Part), s.From, s.To)
-		}
-	}
-	for p := range g.h.Producers {
-		if since := g.h.Producers[p].AbsentSince; since > 0 {
-			last := g.h.NextID(p) - 1
-			if s := g.h.Send(last); g.sel.sent(last, s) {
-				writes.want(writes.stream(last, s.Part), since, never)
-			}
-		}
-	}
-	for group := range g.h.Groups {
-		since := g.h.Groups[group].AbsentSince
-		if since == 0 {
-			continue
-		}
-		reads.groups[group].full.want(since, never)
-		for part, p := range g.parts {
-			if g.subscribed[group][p.Stream] {
-				reads.streams[g.slot(group, uint32(part))].want(since, never)
-			}
 		}
 	}
 }

@@ -14,7 +14,8 @@
 // Each of its parts imports only those that stand lower in this list:
 //
 //	.        a history -> metrics, anomalies, guarantees and expectations
-//	ledger   one outcome for each message; incidents by partition
+//	ledger   one outcome for each message; what each client awaited; incidents
+//	outage   the rule for availability and downtime
 //	autopsy  the trace of a lost message -> its cause
 //	impact   the measures of the table, the harms that a report tells, and the problems of a run
 package checker

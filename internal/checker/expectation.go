@@ -287,12 +287,8 @@ func (p parser) ref(text string, otherSystem bool) (Ref, error) {
 	if r.Scope, err = parseScope(strings.TrimSpace(scope)); err != nil {
 		return r, err
 	}
-	m := r.Metric
-	switch {
-	case m.scopes == 0:
-		return r, i18n.Errorf("%s is only available for the whole run, so it cannot be used with `of`", m.Name)
-	case r.Scope.Kind == "fault" && m.scopes&scopeFault == 0, r.Scope.Kind != "fault" && m.scopes == scopeFault:
-		return r, i18n.Errorf("%s cannot be scoped to %s; the only valid scope is fault(NAME)", m.Name, r.Scope)
+	if !r.Metric.Phased {
+		return r, i18n.Errorf("%s is only available for the whole run, so it cannot be used with `of`", r.Metric.Name)
 	}
 	return r, nil
 }

@@ -29,8 +29,6 @@ type facts struct {
 	subEver    [][]bool   // ... at all
 	simple     []bool     // by group: it reads every stream before the drain, and is owed everything
 
-	writeScopes []gapScope
-	writeBase   []writeBase
 }
 
 // progress is how far a group has come in a partition.
@@ -45,17 +43,10 @@ type progress struct {
 	passings []int32
 }
 
-// writeBase finds the write streams of one producer.
-type writeBase struct {
-	whole  int32   // its only stream; -1 if it addresses partitions
-	byPart []int32 // partition to stream
-}
-
 func newFacts(in *Input) *facts {
 	f := &facts{Input: in, h: in.History, index: workload.NewIndex(in.History), parts: in.History.Parts(), cells: newCells(in), lost: in.History.Lost()}
 	f.subscribe()
 	f.assignSlots()
-	f.nameStreams()
 	return f
 }
 
@@ -152,55 +143,5 @@ func (f *facts) partOf(id sim.MsgID, s *workload.Send) uint32 {
 	return part
 }
 
-// nameStreams numbers the single streams of writing: a producer and what it addresses.
-func (f *facts) nameStreams() {
-	f.writeBase = make([]writeBase, len(f.h.Producers))
-	for p, info := range f.h.Producers {
-		b := &f.writeBase[p]
-		if !info.Each {
-			b.whole = int32(len(f.writeScopes))
-			f.writeScopes = append(f.writeScopes, gapScope{name: info.Name + " to " + f.h.Streams[info.Stream].Name, client: info.Name})
-			continue
-		}
-		b.whole = -1
-		b.byPart = make([]int32, len(f.parts)+1)
-		for slot := range b.byPart {
-			b.byPart[slot] = -1
-		}
-		used := make([]bool, len(f.parts)+1)
-		for i := range f.h.Sends(p) {
-			used[f.partSlot(f.h.Sends(p)[i].Part)] = true
-		}
-		for _, m := range f.h.Missed {
-			if int(m.Producer) == p && m.Part != workload.NoPart {
-				used[m.Part] = true
-			}
-		}
-		for slot := range used {
-			if used[slot] {
-				b.byPart[slot] = int32(len(f.writeScopes))
-				f.writeScopes = append(f.writeScopes, f.scopeWrites(info.Name, slot))
-			}
-		}
-	}
-}
-
-// writeStreamOf is -1 for a send that never began and so was addressed nowhere.
-func (f *facts) writeStreamOf(producer int, part uint32) int32 {
-	b := &f.writeBase[producer]
-	if b.whole >= 0 {
-		return b.whole
-	}
-	return b.byPart[f.partSlot(part)]
-}
-
 // partSlot puts NoPart behind all partitions.
 func (f *facts) partSlot(part uint32) int { return min(int(part), len(f.parts)) }
-
-// scopeWrites returns the scope of a producer's writes to the partition in a slot.
-func (f *facts) scopeWrites(producer string, slot int) gapScope {
-	if slot == len(f.parts) {
-		return gapScope{name: producer + " to a partition that is not known", client: producer}
-	}
-	return gapScope{name: producer + " to " + f.parts[slot].Name, client: producer, partition: f.parts[slot].Name}
-}

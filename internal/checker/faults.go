@@ -6,8 +6,6 @@ import (
 	"sort"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/base/interval"
-	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -33,38 +31,6 @@ func (in *Input) firstFault() (sim.Time, bool) {
 		}
 	}
 	return 0, false
-}
-
-// failover is, for one fault, the time from its start to the end of the first full write outage that
-// contains its start, or begins within 1 s of it or while it holds. 0: none; never: it is open.
-func failover(f *FaultWindow, writes *interval.Tree[gap, sim.Time]) sim.Time {
-	for _, g := range writes.Touching(f.From, max(f.From+reach, f.To)) {
-		contains := g.from <= f.From && f.From < g.to
-		begins := g.from >= f.From && (g.from <= f.From+reach || g.from < f.To)
-		if !contains && !begins {
-			continue
-		}
-		if g.open {
-			return never
-		}
-		return g.to - f.From
-	}
-	return 0
-}
-
-// failovers is the largest failover of the faults that a name selects; "" selects all faults, but no
-// operations. A fault with `every` has several windows under one name.
-func (in *Input) failovers(name string, writes []gap) (most sim.Time, found bool) {
-	outages := interval.NewTree(writes, func(g gap) (sim.Time, sim.Time) { return g.from, g.to })
-	for i := range in.Faults {
-		f := &in.Faults[i]
-		if name == "" && f.Kind != Fault || name != "" && f.Name != name || !f.fired() {
-			continue
-		}
-		found = true
-		most = max(most, failover(f, outages))
-	}
-	return most, found
 }
 
 // edge is the start or the undo of a fault.
@@ -94,7 +60,7 @@ func (in *Input) edges() []edge {
 
 // causeOf finds the edge to which an outage belongs: the nearest within reach of its begin, else the
 // latest before it, else the first within it.
-func causeOf(g gap, edges []edge) (edge, bool) {
+func causeOf(g period, edges []edge) (edge, bool) {
 	next := sort.Search(len(edges), func(i int) bool { return edges[i].at > g.from })
 	neighbours := edges[max(0, next-1):min(len(edges), next+1)]
 	if len(neighbours) == 0 {
@@ -109,27 +75,6 @@ func causeOf(g gap, edges []edge) (edge, bool) {
 		return first, true
 	}
 	return edge{}, false
-}
-
-// outage is a gap in the form of a result.
-func outage(kind, scope string, g gap, edges []edge) result.Outage {
-	o := result.Outage{Kind: kind, Scope: scope, From: seconds(g.from), To: seconds(g.to), Open: g.open}
-	e, ok := causeOf(g, edges)
-	if !ok {
-		return o
-	}
-	o.Fault, o.Edge = e.fault.Name, "start"
-	if e.heal {
-		o.Edge = "heal"
-	}
-	switch {
-	case g.open:
-	case g.to < e.fault.To:
-		o.EndedBy = "failover"
-	default:
-		o.EndedBy = "repair"
-	}
-	return o
 }
 
 // phases are steady (before the first fault or operation), fault (while one holds) and recovery (the

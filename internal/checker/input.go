@@ -16,8 +16,7 @@ type Input struct {
 
 	// The window is [Warmup, Duration); Ended is the end of the drain.
 	Warmup, Duration, Ended sim.Time
-	OutageThreshold         sim.Time // gaps below it do not count
-	SLO                     sim.Time // for write_served and read_served
+	SLO                     sim.Time // the longest wait that counts as available
 
 	Faults []FaultWindow // faults and operations
 	// NotReady says why the setup did not get ready; it is empty if it did.

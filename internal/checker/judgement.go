@@ -20,15 +20,17 @@ type Judgement struct {
 	all      *gauge // of the whole run
 	metrics  result.Metrics
 	byPeriod map[[2]string]result.Metrics // by during and after
+	byScope  map[Scope]*gauge
 	invalid  []i18n.Text
-	// incidents are those of the whole run, for the checks on downtime.
+	// outages and incidents are those of the whole run, without their causes.
+	outages   func() []result.Outage
 	incidents func() []result.Incident
 }
 
 // Judge measures a run and classifies what went wrong. The history must be closed.
 func Judge(in *Input) *Judgement {
-	j := &Judgement{in: in, f: newFacts(in), byPeriod: map[[2]string]result.Metrics{}, invalid: in.invalid()}
-	j.incidents = sync.OnceValue(j.Incidents)
+	j := &Judgement{in: in, f: newFacts(in), byPeriod: map[[2]string]result.Metrics{}, byScope: map[Scope]*gauge{}, invalid: in.invalid()}
+	j.outages, j.incidents = sync.OnceValue(j.listOutages), sync.OnceValue(j.listIncidents)
 	j.all = j.f.countAll()
 	j.found = j.all.found
 	j.metrics = j.all.measure(nil)
@@ -45,16 +47,9 @@ func (j *Judgement) wholeRun() {
 			m["attempted"], m["acked"], m["rejected"], m["unknown"]))
 	}
 	m["violations"] = result.Int(j.found.violations)
-	worst, _ := in.failovers("", j.all.writes.full[0])
-	m["failover"] = seconds(worst)
 	j.lossTimes()
 	measureOutcomes(m, j.f.ledger.Outcomes())
-	j.f.measureWriteStop(m)
-	if _, read := m["read_downtime"]; read {
-		incidents := j.Incidents()
-		j.f.measureDeliveryStop(m, incidents)
-		j.f.measureIdleReads(m, incidents)
-	}
+
 	var body int64 // the world counts its bytes during the load, so only what was acked then stands against them
 	for cell, from := range j.f.cells.from {
 		if from >= 0 && from < in.Duration {
@@ -122,18 +117,14 @@ func (j *Judgement) Metrics() result.Metrics { return j.metrics }
 func (j *Judgement) Victims() [][]ledger.Victim { return j.f.ledger.Victims() }
 
 // Incidents are those of the ledger, without their reasons.
-func (j *Judgement) Incidents() []result.Incident { return j.f.ledger.Incidents() }
+func (j *Judgement) Incidents() []result.Incident { return slices.Clone(j.incidents()) }
 
 // value is the value of a metric, narrowed by scope and phase. Without one, the text says why; it is
 // empty if the model has no such metric.
 func (j *Judgement) value(r Ref, during, after string) (result.Number, bool, i18n.Text) {
 	if r.Scope.Kind == "fault" {
-		if r.Metric.Name == "failover" {
-			v, found := j.in.failovers(r.Scope.Name, j.all.writes.full[0])
-			if !found {
-				return 0, false, i18n.Textf("no fault named %s occurred", r.Scope.Name)
-			}
-			return seconds(v), true, i18n.Text{}
+		if side, ok := findSide(r.Metric); ok && during+after == "" {
+			return j.measureFault(r, side)
 		}
 		if during == "" {
 			during = r.Scope.Name
@@ -147,7 +138,7 @@ func (j *Judgement) value(r Ref, during, after string) (result.Number, bool, i18
 	if v, ok := m[r.Name()]; ok {
 		return v, true, i18n.Text{}
 	}
-	if _, consumed := m["read_outage"]; consumed && slices.Contains([]string{"read_downtime", "read_degraded", "read_lagging"}, r.Name()) {
+	if side, ok := findSide(r.Metric); ok && side == result.ReadSide && j.all.readsOnlyDeadLetters() {
 		return 0, false, i18n.T("not measured, because the consumers receive only dead letters")
 	}
 	return 0, j.counted(r), i18n.Text{}
@@ -179,10 +170,19 @@ func (j *Judgement) measured(r Ref, during, after string) (result.Metrics, i18n.
 	if !why.IsZero() {
 		return nil, why
 	}
-	if sel.oneGroup() && r.Metric.scopes&scopeDeliveries == 0 {
+	if sel.oneGroup() && !r.Metric.ofConsumers {
 		return nil, i18n.Textf("%s is not measured for consumers", r.Metric.Name)
 	}
-	return j.f.count(j.found, sel).measure(when), i18n.Text{}
+	return j.countScope(r.Scope, sel).measure(when), i18n.Text{}
+}
+
+// countScope counts what a scope selects once.
+func (j *Judgement) countScope(s Scope, sel *selection) *gauge {
+	if j.byScope[s] == nil {
+		j.byScope[s] = j.f.count(j.found, sel)
+		j.byScope[s].countServices()
+	}
+	return j.byScope[s]
 }
 
 // phase measures a phase once.
@@ -205,12 +205,8 @@ func (j *Judgement) Fill(r *result.Result) {
 	r.Ended = seconds(in.Ended)
 	r.Metrics = j.metrics
 	r.Phases = j.phases()
-	r.Ledger, r.Incidents, r.Harms = j.f.ledger.Outcomes(), j.f.ledger.Incidents(), j.f.ledger.Harms()
-	r.Outages = nil
-	edges := in.edges()
-	for _, x := range j.interruptions() {
-		r.Outages = append(r.Outages, outage(x.kind, x.scope.name, x.gap, edges))
-	}
+	r.Ledger, r.Harms = j.f.ledger.Outcomes(), j.f.ledger.Harms()
+	r.Outages, r.Incidents = slices.Clone(j.outages()), j.Incidents()
 	r.FailedWithoutFault = j.countFailedWithoutFault()
 	r.Losses, r.Anomalies = j.found.losses, j.found.anomalies
 	if j.metrics["given_up"] > 0 {

@@ -5,7 +5,6 @@ import (
 
 	"github.com/mqsim/mqsim/internal/checker/ledger"
 	"github.com/mqsim/mqsim/models"
-	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -52,42 +51,4 @@ func measureOutcomes(m result.Metrics, l *result.Ledger) {
 		late, waiting = late+r.Late, waiting+r.Waiting
 	}
 	m["late_deliveries"], m["waiting"] = result.Int(late), result.Int(waiting)
-}
-
-// measureIncidents adds the length of the longest incident of each side and kind, cut at the borders of the periods.
-func (g *gauge) measureIncidents(m result.Metrics, when periods) {
-	m["write_downtime"], m["write_degraded"] = 0, 0
-	// Consumers that receive only dead letters are owed nothing, so their waits are not measured.
-	owed := slices.ContainsFunc(g.ledger.Outcomes().Reads, func(r result.ReadOutcomes) bool { return r.Owed > 0 })
-	diverted := !owed && len(g.h.Deliveries) > 0 && len(g.h.Streams) > 1 && len(g.h.Acked) > 0 && g.h.External == nil
-	if len(g.reads.full) > 0 && !diverted {
-		m["read_downtime"], m["read_degraded"], m["read_lagging"] = 0, 0, 0
-	}
-	for _, p := range g.ledger.Periods(g.sel.scope()) {
-		name := result.IncidentMetric(p.Side, p.Kind)
-		for _, part := range when.clip(p.From, p.To) {
-			if longest, ok := m[name]; ok {
-				m[name] = max(longest, seconds(part.to)-seconds(part.from))
-			}
-		}
-	}
-}
-
-// scope narrows the ledger as the selection does. A consumer stands for its group, and a producer for the reading of
-// the partitions that its messages reach.
-func (s *selection) scope() ledger.Scope {
-	if s.all() {
-		return nil
-	}
-	return func(side result.Side, owner int, part uint32) bool {
-		switch {
-		case s.parts != nil:
-			return s.parts[s.f.partSlot(part)]
-		case side == result.WriteSide:
-			return s.producer < 0 || s.producer == owner
-		case s.producer >= 0:
-			return part == workload.NoPart || s.f.h.Producers[s.producer].Reached(s.f.parts[part].Stream)
-		}
-		return s.reads(s.f, owner)
-	}
 }

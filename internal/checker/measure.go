@@ -22,22 +22,16 @@ func (g *gauge) measure(when periods) result.Metrics {
 	g.measureAnomalies(m, when)
 	g.latency.measure(m, "", inWindow)
 	g.e2e.measure(m, "e2e_", inWindow)
-	g.measureIncidents(m, when)
-	g.measureOutages(m, "write", g.writes, window)
-	if len(g.reads.full) > 0 {
-		g.measureOutages(m, "read", g.reads, window)
-		g.measureReadServed(m, inWindow)
-	}
+	g.measureServices(m, when, inWindow)
 	return m
 }
 
 func (g *gauge) measureSends(m result.Metrics, marked, inWindow []bool, window periods) {
-	var attempted, acked, rejected, unknown, missed, givenUp, nacked, returned, due, inTime, throughput, bytes int64
+	var attempted, acked, rejected, unknown, missed, givenUp, nacked, returned, due, throughput, bytes int64
 	for cell := range g.tallies {
 		t := &g.tallies[cell]
 		if inWindow[cell] {
 			due += t.load + t.missed
-			inTime += t.inTime
 			bytes += t.ackedBody
 			throughput += t.answered[models.Acked]
 		}
@@ -58,7 +52,6 @@ func (g *gauge) measureSends(m result.Metrics, marked, inWindow []bool, window p
 	m["attempted"], m["acked"] = result.Int(attempted), result.Int(acked)
 	m["rejected"], m["unknown"] = result.Int(rejected), result.Int(unknown)
 	m["not_attempted"], m["given_up"] = result.Int(missed), result.Int(givenUp)
-	m["write_served"] = result.Percent(inTime, due)
 	m["throughput"] = result.PerSecond(throughput, int64(window.length()))
 	m["throughput_bytes"] = result.PerSecond(bytes, int64(window.length()))
 	m["offered_rate"] = result.PerSecond(due, int64(window.length()))
@@ -171,37 +164,6 @@ func (g *gauge) selected(o occurrence) bool {
 		return g.sel.sent(o.id, g.h.Send(o.id))
 	}
 	return g.sel.parts != nil && g.sel.parts[g.partSlot(o.part)]
-}
-
-// measureOutages reports the worst of several groups, and the mean over single streams.
-func (g *gauge) measureOutages(m result.Metrics, kind string, s service, window periods) {
-	var outage, unavailable, partial, sum sim.Time
-	for _, gaps := range s.full {
-		gaps = cut(gaps, window)
-		outage, unavailable = max(outage, longest(gaps)), max(unavailable, total(gaps))
-	}
-	for _, gaps := range s.streams {
-		gaps = cut(gaps, window)
-		partial = max(partial, longest(gaps))
-		sum += total(gaps)
-	}
-	length := int64(window.length())
-	m[kind+"_outage"], m[kind+"_outage_partial"] = seconds(outage), seconds(partial)
-	m[kind+"_unavailable"] = seconds(unavailable)
-	m[kind+"_availability"] = result.Percent(length-int64(unavailable), length)
-	all := length * int64(max(len(s.streams), 1))
-	m[kind+"_availability_partial"] = result.Percent(all-int64(sum), all)
-}
-
-func (g *gauge) measureReadServed(m result.Metrics, inWindow []bool) {
-	var owed, received int64
-	for cell := range g.tallies {
-		if inWindow[cell] {
-			owed += g.tallies[cell].owed
-			received += g.tallies[cell].received
-		}
-	}
-	m["read_served"] = result.Percent(received, owed)
 }
 
 // seconds keeps null for what does not end.

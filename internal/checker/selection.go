@@ -1,10 +1,14 @@
 package checker
 
 import (
+	"iter"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/checker/ledger"
+	"github.com/mqsim/mqsim/internal/checker/outage"
 	"github.com/mqsim/mqsim/models/workload"
+	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -164,7 +168,47 @@ func (s *selection) reads(f *facts, g int) bool {
 	return true
 }
 
-// holds says whether a partition belongs to the selection.
-func (s *selection) holds(part uint32) bool {
-	return s.all() || s.parts == nil || s.parts[part]
+// narrow returns the waits of the selection. A consumer stands for its group.
+func (s *selection) narrow(side result.Side, all iter.Seq[*outage.Message]) iter.Seq[*outage.Message] {
+	if s.all() {
+		return all
+	}
+
+	touched := make([]bool, len(s.f.h.Streams)) // by a selected partition
+	for part, p := range s.f.parts {
+		touched[p.Stream] = touched[p.Stream] || (s.parts != nil && s.parts[part])
+	}
+	return func(yield func(*outage.Message) bool) {
+		for m := range all {
+			switch {
+			case s.awaits(side, m, touched):
+				if !yield(m) {
+					return
+				}
+			case m.Served && s.parts != nil && s.parts[s.f.partSlot(m.ServedBy)]: // it waited elsewhere, and is a success here
+				success := *m
+				success.Since, success.Weight = m.End, 0
+				if !yield(&success) {
+					return
+				}
+			}
+		}
+	}
+}
+
+func (s *selection) awaits(side result.Side, m *outage.Message, touched []bool) bool {
+	producer, hasProducer := ledger.ProducerOf(m)
+	if side == result.WriteSide {
+		producer, hasProducer = int(m.Client), true
+	}
+
+	switch {
+	case s.parts != nil && m.Part != workload.NoPart:
+		return s.parts[m.Part]
+	case s.parts != nil: // it could have gone to any partition of its stream
+		return !hasProducer || touched[s.f.h.Producers[producer].Stream] || s.f.reaches(sim.NewMsgID(uint32(producer), 0), touched)
+	case s.producer >= 0:
+		return !hasProducer || producer == s.producer
+	}
+	return side == result.WriteSide || s.reads(s.f, int(m.Client))
 }

@@ -6,7 +6,8 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/checker/impact"
+	"github.com/mqsim/mqsim/internal/checker/outage"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 )
@@ -40,79 +41,56 @@ func (e Expectation) evalAtWorst(measured checkResult, lookup lookupFunc, judgem
 	return measured
 }
 
-// downtimeMetrics are those that impact.MeasureUnseen knows.
-var downtimeMetrics = []string{"write_downtime", "read_downtime", "delivery_downtime", "writes_stopped", "deliveries_stopped", "read_idle"}
-
-// gapMetrics have the side of each metric that measures the gaps between two successes.
-var gapMetrics = map[string]result.Side{
-	"write_outage": result.WriteSide, "write_outage_partial": result.WriteSide, "write_unavailable": result.WriteSide,
-	"read_outage": result.ReadSide, "read_outage_partial": result.ReadSide, "read_unavailable": result.ReadSide,
-}
-
-// measureUnseen is impact.MeasureUnseen for the clients and the phases that a check selects.
+// measureUnseen returns for how much longer than a metric says its outages may have lasted, for the clients and the phases that a
+// check selects. It is Never if no success ended one of them.
 func (j *Judgement) measureUnseen(ref Ref, during, after string) result.Number {
-	metric := ref.Metric.Name
-	side, measuresGaps := gapMetrics[metric]
-	if !measuresGaps && !slices.Contains(downtimeMetrics, metric) {
+	side, ok := findSide(ref.Metric)
+	if !ok {
 		return 0
 	}
 
-	var sel *selection
-	incidents := j.incidents()
+	g := j.all
 	switch {
 	case ref.Scope.Kind == "fault":
 		during = cmp.Or(during, ref.Scope.Name)
 	case ref.Scope.Name != "":
-		sel, _ = j.f.selectScope(ref.Scope)
-		incidents = j.f.ledger.IncidentsOf(sel.scope())
+		g = j.byScope[ref.Scope]
 	}
-
 	when, _ := j.in.within(during, after)
-	edges := j.in.edges()
-	isInOtherPhase := func(in result.Incident) bool {
-		return !hitsPhase(gap{sim.Time(in.From) * sim.Microsecond, sim.Time(in.To) * sim.Microsecond, in.Open}, when, edges)
-	}
-	selected := &result.Result{
-		Metrics: j.metrics, Ledger: j.f.ledger.Outcomes(), Window: [2]result.Number{seconds(j.in.Warmup), seconds(j.in.Duration)},
-		Incidents: slices.DeleteFunc(slices.Clone(incidents), isInOtherPhase),
-	}
-	if !measuresGaps {
-		return impact.MeasureUnseen(selected, metric)
-	}
 
-	// A gap is open if it outlasts the load. Only the incidents tell whether it ended after that.
-	isOpen := func(g gap) bool { return g.open && hitsPhase(g, when, edges) }
-	if impact.FindOpen(selected, side) != nil && slices.ContainsFunc(j.listGaps(metric, sel), isOpen) {
+	outages := g.serviceOf(side).Outages
+	if strings.HasSuffix(ref.Metric.Name, "_stopped") {
+		outages = g.serviceOf(side).Stops
+	} else if side == result.WriteSide && when.has(j.in.Ended) && g.hasFailedFinalSend() {
 		return result.Never
 	}
-	return 0
+
+	var unseen sim.Time
+	edges := j.in.edges()
+	for _, o := range outages {
+		if hitsPhase(&o, when, edges) {
+			unseen = max(unseen, o.Unseen)
+		}
+	}
+	return seconds(unseen)
 }
 
-// listGaps returns the gaps of some clients that one of gapMetrics measures.
-func (j *Judgement) listGaps(metric string, sel *selection) []gap {
-	counted := j.all
-	if !sel.all() {
-		counted = j.f.count(j.found, sel)
-	}
-
-	of := counted.writes
-	if gapMetrics[metric] == result.ReadSide {
-		of = counted.reads
-	}
-	if strings.HasSuffix(metric, "_partial") {
-		return slices.Concat(of.streams...)
-	}
-	return slices.Concat(of.full...)
+// hasFailedFinalSend reports whether writes of the selection still failed after the drain.
+func (g *gauge) hasFailedFinalSend() bool {
+	return slices.ContainsFunc(g.h.FinalSends, func(s workload.FinalSend) bool {
+		return s.Failed && g.sel.missed(&workload.Miss{Producer: uint16(s.Producer), Part: s.Part})
+	})
 }
 
 // hitsPhase reports whether an outage lasted in some periods. It begins no earlier than its fault, although a message that was
 // under way waits from before.
-func hitsPhase(outage gap, when periods, edges []edge) bool {
-	if outage.open {
-		outage.to = never
+func hitsPhase(o *outage.Outage, when periods, edges []edge) bool {
+	lasted := period{o.From, o.To}
+	if o.IsOpen() {
+		lasted.to = never
 	}
-	if cause, ok := causeOf(outage, edges); ok && cause.at-outage.from <= reach {
-		outage.from = max(outage.from, cause.at)
+	if cause, ok := causeOf(lasted, edges); ok && cause.at-lasted.from <= reach {
+		lasted.from = max(lasted.from, cause.at)
 	}
-	return when == nil || len(when.clip(outage.from, outage.to)) > 0
+	return when == nil || len(when.clip(lasted.from, lasted.to)) > 0
 }

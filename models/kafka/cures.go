@@ -194,7 +194,7 @@ func (c *Cluster) retriesCanDuplicate() bool {
 }
 
 // againstSlowPolls are the outcomes of a consumer that does not finish its records.
-var againstSlowPolls = []string{"skipped", "duplicates", "read_downtime", "read_lagging"}
+var againstSlowPolls = []string{"skipped", "duplicates", "read_downtime", "peak_lag"}
 
 // evictionMitigations come before those of the fault that caused a backlog: any other backlog would evict consumers too.
 func (c *Cluster) evictionMitigations() []models.Cure {

@@ -138,7 +138,7 @@ func interruptPublish() models.Cure {
 // queueMitigations are against messages that a healthy cluster drops, rejects or cannot get rid of.
 func (c *Cluster) queueMitigations() []models.Cure {
 	cfg, loss := c.cfg, models.AgainstLoss
-	full := []string{"lost", "failed_sends", "write_downtime", "write_degraded"}
+	full := []string{"lost", "failed_sends", "write_downtime", "write_availability"}
 	stuck := append([]string{"skipped", "duplicates"}, models.AgainstReads...)
 	poison := cfg.AnyConsumer(func(g models.ConsumerGroup) bool { return g.Poisoned() || g.FailPPM == 1_000_000 })
 	limited := cfg.Highest(models.Queue, "x-max-length")+cfg.Highest(models.Queue, "x-max-length-bytes")+
@@ -223,7 +223,7 @@ func (c *Cluster) queueMitigations() []models.Cure {
 			"consumer.consumer_cancel_notify=true").Given("consumer.consumer_cancel_notify"),
 		models.Mitigation(slices.Concat(stuck, full), "the application has to process messages on a separate thread",
 			"consumer.blocking=false").Given("consumer.blocking"),
-		c.higherPrefetch(append([]string{"read_downtime", "read_lagging", "read_degraded"}, full...)),
+		c.higherPrefetch(append([]string{"read_downtime", "peak_lag", "read_availability"}, full...)),
 		c.onLiveQueues(loss, costOfReturns, "overflow", "reject-publish").Plus(confirms).Whole().Given("retention").If(limited),
 		tenfold(append([]string{"duplicates"}, full...), costOfLength, "max-length"),
 		tenfold(append([]string{"duplicates"}, full...), costOfLength, "max-length-bytes"),
@@ -286,7 +286,7 @@ func (c *Cluster) longerMaxAge() models.Cure {
 // shorterHeartbeat returns the Cure for clients that wait on a dead connection.
 func (c *Cluster) shorterHeartbeat() models.Cure {
 	seconds := c.cfg.Set.Int(models.Broker, "heartbeat")
-	return models.Mitigation(append([]string{"read_degraded"}, models.AgainstDowntime...), costOfHeartbeat, "broker.heartbeat=10").Detecting(30*sim.Second).
+	return models.Mitigation(append([]string{"read_availability"}, models.AgainstDowntime...), costOfHeartbeat, "broker.heartbeat=10").Detecting(30*sim.Second).
 		Given("broker.heartbeat", "producer.heartbeat", "consumer.heartbeat", "dead-connection").If(seconds > 10 || seconds == 0).
 		Noting("Check first that no consumer blocks its connection's thread for 20 s, as a slow handler does in pika or php-amqplib.").
 		Noting("Some client libraries ignore the broker's value, and need the same setting themselves.")
@@ -415,7 +415,7 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 
 // clientMitigations are against consumers that hold too many messages.
 func (c *Cluster) clientMitigations() []models.Cure {
-	slow := []string{"read_lagging", "read_degraded"}
+	slow := []string{"peak_lag", "read_availability"}
 	return []models.Cure{
 		c.prefetch(append([]string{"duplicates"}, slow...), 20).For("duplicates", "slow-consumer"),
 		c.prefetch(slow, 1).Given("consumer.prefetch"),

@@ -140,9 +140,9 @@ func (c *Cluster) Cures() []models.Cure {
 		polling.Plus(allAck).If(mode == "controller"),
 		// Without the defect, consumers wait for the route instead.
 		c.upgradeClients(down).Plus(polling).Given(rulePullOnClosedConnection.ID).If(elects),
-		avoid.For("write_downtime", "write_degraded").If(groups > 1),
+		avoid.For("write_downtime", "write_availability").If(groups > 1),
 		secondGroup,
-		models.Mitigation([]string{"read_lagging"}, "the consumers are no longer throttled", "consumer.pullInterval=0").Given("consumer.pullInterval"),
+		models.Mitigation([]string{"peak_lag"}, "the consumers are no longer throttled", "consumer.pullInterval=0").Given("consumer.pullInterval"),
 		secondGroup.Plus(avoid).For("disk-full", "disk-slow"), // these cause no failover
 		models.Mitigation([]string{"read_downtime"}, "consumers may read from a lagging slave",
 			"broker.slaveReadEnable=true").Named("slave-reads").If(slaves > 0).

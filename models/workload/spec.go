@@ -10,12 +10,11 @@ import (
 
 // Spec is the load of one run.
 type Spec struct {
-	Streams         []models.Stream
-	Duration        sim.Time // of load, from t = 0
-	Warmup          sim.Time // the window is [Warmup, Duration)
-	Drain           Drain
-	OutageThreshold sim.Time // gaps below it do not count
-	SLO             sim.Time // write_served and read_served
+	Streams  []models.Stream
+	Duration sim.Time // of load, from t = 0
+	Warmup   sim.Time // the window is [Warmup, Duration)
+	Drain    Drain
+	SLO      sim.Time // the longest wait that counts as available
 }
 
 // Drain is how long consumers go on after the load has ended.
@@ -26,9 +25,8 @@ type Drain struct {
 
 // Defaults of a run; the scenario language gives them.
 const (
-	DefaultWarmup          = 2 * sim.Second
-	DefaultQuiet           = 180 * sim.Second
-	DefaultLimit           = 15 * sim.Minute
-	DefaultOutageThreshold = 200 * sim.Millisecond
-	DefaultSLO             = sim.Second
+	DefaultWarmup = 2 * sim.Second
+	DefaultQuiet  = 180 * sim.Second
+	DefaultLimit  = 15 * sim.Minute
+	DefaultSLO    = sim.Second
 )

@@ -49,12 +49,12 @@ expect:
       because:
         en: "the partition stays offline until the only up-to-date replica returns"
         zh: "分区会一直等待唯一数据完整的副本恢复"
-    - check: failover of fault(crash) >= 40s
+    - check: writes_stopped of fault(crash) >= 40s
       because: {en: "writes stall until the old leader is back", zh: "原 leader 恢复之前无法写入"}
   kafka-min-2:
     - check: lost == 0
       because: {en: "the leader cannot acknowledge alone", zh: "leader 无法单独确认消息"}
-    - check: write_outage >= 55s
+    - check: writes_stopped >= 55s
       because:
         en: "writes are rejected although a majority of the replicas is healthy"
         zh: "尽管多数副本正常，写入仍被拒绝"

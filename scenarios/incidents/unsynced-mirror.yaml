@@ -46,17 +46,17 @@ expect:
       because:
         en: "only the old master had the backlog, and it discards it when it rejoins"
         zh: "积压的消息只在旧 master 上，而它重新加入时会将其丢弃"
-    - check: write_outage < 2s
+    - check: writes_stopped < 2s
       because:
         en: "a mirror is promoted at once, whether or not it is synchronised"
         zh: "无论是否已同步，都会立即提升一个镜像"
   rabbitmq-when-synced:
     - check: lost == 0
       because: {en: "the queue waits for the replica that has every message", zh: "队列会等待数据完整的副本恢复"}
-    - check: write_outage >= 20s
+    - check: writes_stopped >= 20s
       because: {en: "writes stall until the old master is back", zh: "旧 master 恢复之前无法写入"}
   rabbitmq-automatic:
     - check: lost == 0
       because: {en: "the mirrors were synchronised before the crash", zh: "镜像在宕机之前已经同步"}
-    - check: write_outage < 2s
+    - check: writes_stopped < 2s
       because: {en: "a synchronised mirror is promoted", zh: "已同步的镜像被提升为 master"}

@@ -205,7 +205,7 @@ func (w *wide) environment() {
 	w.sometimes(&p.Keys, 6, "boot", "{os: 2s..10s}", "{os: 5s, "+p.Model+": 1s..12s}")
 	w.sometimes(&p.Keys, 20, "warmup", "0s", "5s")
 	w.sometimes(&p.Keys, 20, "slo", "500ms", "3s")
-	w.sometimes(&p.Keys, 20, "outageThreshold", "50ms", "1s")
+	w.sometimes(new([]Pair), 20, "", "", "") // without this draw, each seed would name another scenario than in earlier reports
 	// The default limit of 15 minutes would let a consumer that never catches up cost more than all the rest.
 	quiet := map[string]string{"kafka": "320s", "rocketmq": "180s", "rabbitmq": "180s"}[p.Model]
 	p.Keys = append(p.Keys, Pair{"drain", "{quiet: " + quiet + ", limit: " + w.pick("20s", "90s", "6m", "6m") + "}"})

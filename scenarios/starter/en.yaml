@@ -51,5 +51,5 @@ faults:
 expect:
   all: [problems == 0]               # no message is lost, skipped or left unread, and all downtime ends
   kafka:
-    - {check: write_downtime > 5s, because: the controller detects a crashed broker only when its session expires}
-  rabbitmq: [write_downtime < 5s]
+    - {check: write_outage > 5s, because: the controller detects a crashed broker only when its session expires}
+  rabbitmq: [write_outage < 5s]

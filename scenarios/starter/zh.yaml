@@ -50,5 +50,5 @@ faults:
 expect:
   all: [problems == 0]               # 没有消息丢失、被跳过或未被消费，且每次中断都已恢复
   kafka:
-    - {check: write_downtime > 5s, because: {en: the controller detects a crashed broker only when its session expires, zh: controller 要等会话过期才发现 broker 宕机}}
-  rabbitmq: [write_downtime < 5s]
+    - {check: write_outage > 5s, because: {en: the controller detects a crashed broker only when its session expires, zh: controller 要等会话过期才发现 broker 宕机}}
+  rabbitmq: [write_outage < 5s]

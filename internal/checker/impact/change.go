@@ -17,8 +17,8 @@ func (f Figure) Key() string {
 }
 
 // MeasureWorstSeed returns, for each figure of the table, the highest value that any of some runs has.
-func MeasureWorstSeed(chosen *result.Result, runs []*result.Result) result.WorstSeed {
-	worst := result.WorstSeed{Writes: MeasureWorst(chosen, runs, result.WriteSide), Reads: MeasureWorst(chosen, runs, result.ReadSide), Harms: result.Metrics{}}
+func MeasureWorstSeed(runs []*result.Result) result.WorstSeed {
+	worst := result.WorstSeed{Writes: MeasureWorst(runs, result.WriteSide), Reads: MeasureWorst(runs, result.ReadSide), Harms: result.Metrics{}}
 	for _, f := range figures {
 		if n := f.Measure(f.FindWorst(runs)); f.Harm != "" && n > 0 {
 			worst.Harms[f.Key()] = n
@@ -30,7 +30,7 @@ func MeasureWorstSeed(chosen *result.Result, runs []*result.Result) result.Worst
 // IsClearlyLess reports whether a figure has fallen by over a fifth. Any change of timing can move it by a tenth.
 func IsClearlyLess(after, before result.Number) bool { return after < before-before/5 }
 
-// Improves reports whether a change leaves clearly less of a figure. Slow service has not improved if downtime takes its place.
+// Improves reports whether a change leaves clearly less of a figure.
 func (f Figure) Improves(without, with result.WorstSeed) bool {
 	if f.Harm != "" {
 		return IsClearlyLess(with.Harms[f.Key()], without.Harms[f.Key()])
@@ -41,9 +41,11 @@ func (f Figure) Improves(without, with result.WorstSeed) bool {
 		before, after = without.Reads, with.Reads
 	}
 	if f.Kind == result.Down {
-		return (before.Unrecovered && !after.Unrecovered) || isShorter(after.Stopped, before.Stopped) || isShorter(after.Down, before.Down)
+		return (before.Unrecovered && !after.Unrecovered) || isShorter(after.Down, before.Down) ||
+			(isShorter(after.Stopped, before.Stopped) && !Exceeds(after.Down.Length, before.Down.Length))
 	}
-	return isShorter(after.Longest(), before.Longest())
+	isMoreAvailable := IsClearlyLess(after.Unavailable, before.Unavailable) && after.Unavailable+result.Int(1) <= before.Unavailable
+	return isMoreAvailable || (f.Kind == result.Lagging && IsClearlyLess(after.PeakLag, before.PeakLag))
 }
 
 // ImprovesAny reports whether a change leaves clearly less of any loss, downtime or failed sends, notable or not.

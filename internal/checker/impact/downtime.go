@@ -3,10 +3,7 @@ package impact
 import (
 	"cmp"
 	"slices"
-	"strings"
 
-	"github.com/mqsim/mqsim/internal/base/sliceutil"
-	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -24,8 +21,10 @@ const (
 
 // Downtime is the worst that the clients of a run suffered.
 type Downtime struct {
-	// Longest is the longest downtime of any client.
+	// Longest is the longest outage.
 	Longest result.Extent
+	// Total is the downtime of the worse side.
+	Total result.Number
 	// Stopped is the longest time in which all producers, or all consumers, were down.
 	Stopped result.Number
 	// StoppedAtEnd says that they still were when a run ended.
@@ -42,18 +41,17 @@ var LongFault = result.Int(30)
 // MeasureDowntime returns the worst of some runs, by each measure.
 func MeasureDowntime(runs ...*result.Result) (d Downtime) {
 	for _, r := range runs {
-		for _, side := range []result.Side{result.WriteSide, result.ReadSide} {
-			s, _ := MeasureService(r, side)
-			d.Longest.Length = max(d.Longest.Length, s.Stopped.Length, s.Down.Length)
+		writes, _ := MeasureService(r, result.WriteSide)
+		reads, _ := MeasureService(r, result.ReadSide)
+		for _, s := range []result.Service{writes, reads} {
+			d.Longest = result.Extent{Length: max(d.Longest.Length, s.Outage.Length), Open: d.Longest.Open || s.Outage.Open}
+			d.Total, d.Stopped = max(d.Total, s.Down.Length), max(d.Stopped, s.Stopped.Length)
 			d.StoppedAtEnd = d.StoppedAtEnd || (s.Stopped.Open && s.Stopped.Length > 0)
-			d.Longest.Open = d.Longest.Open || s.Down.Open || d.StoppedAtEnd
-			d.Stopped = max(d.Stopped, s.Stopped.Length)
 		}
 
-		all := slices.Concat(r.Incidents, listLostReads(r))
+		all := slices.Concat(r.Incidents, listReadOutages(r, writes.Unrecovered || reads.Unrecovered))
 		d.Writes = max(d.Writes, measureStuck(r, all, result.WriteSide))
 		d.Reads = max(d.Reads, measureStuck(r, all, result.ReadSide))
-
 		open := slices.DeleteFunc(all, func(in result.Incident) bool { return !in.Open })
 		d.OpenWrites = max(d.OpenWrites, measureStuck(r, open, result.WriteSide))
 		d.OpenReads = max(d.OpenReads, measureStuck(r, open, result.ReadSide))
@@ -75,16 +73,16 @@ func FindMostDown(runs []*result.Result) *result.Result {
 }
 
 func measureStuck(r *result.Result, incidents []result.Incident, side result.Side) (reach Reach) {
-	stopped, measured := r.Metrics[stopMetrics[side]+"_stopped"]
+	s, measured := MeasureService(r, side)
 	for i := range incidents {
 		in := &incidents[i]
-		if !measured || in.Kind != result.Down || IsStray(in) || (in.Side != side && !isOffline(in)) {
+		if !measured || in.Kind != result.Down || in.Side != side {
 			continue
 		}
 
 		switch waited := measureWaitForRepair(r, in); {
 		case Exceeds(LongFault, waited): // the first message waits from a little after the fault
-		case stopped+result.Int(1) >= waited:
+		case s.Stopped.Length+result.Int(1) >= waited:
 			return All
 		default:
 			reach = Some
@@ -93,36 +91,12 @@ func measureStuck(r *result.Result, incidents []result.Incident, side result.Sid
 	return reach
 }
 
-// listLostReads returns as downtime the periods in which consumers got nothing because all that was acknowledged was lost later.
-// Without them, a setup that loses those messages would seem more available than one that keeps them waiting.
-func listLostReads(r *result.Result) (list []result.Incident) {
-	for _, h := range r.Harms {
-		if KindOf(&h) == result.HarmLost && !Exceeds(h.Last-h.First, r.Metrics["read_idle"]) {
-			list = append(list, result.Incident{Side: result.ReadSide, Kind: result.Down, From: h.First, To: h.Last + result.Int(1)}) // up to the next message
-		}
+// listReadOutages returns the outages of reads as incidents. Reads have none of their own while nothing is written.
+func listReadOutages(r *result.Result, isUnrecovered bool) (list []result.Incident) {
+	for _, o := range ListOutages(r, result.ReadSide) {
+		list = append(list, result.Incident{Side: result.ReadSide, Kind: result.Down, From: o.From, To: o.To, Open: o.Open && isUnrecovered})
 	}
 	return list
-}
-
-// OfflineRules say that no replica can serve a partition or queue. They are listed by ID, because a stored result is read without the models.
-var OfflineRules = []string{
-	"kafka.only-replica", "kafka.no-replica-left", "kafka.none-in-isr", "kafka.last-replica-empty", "rocketmq.only-broker", "rocketmq.no-broker-left",
-	"rabbitmq.only-node", "rabbitmq.no-node-left", "rabbitmq.all-nodes-down", "rabbitmq.unreplicated-queue", "rabbitmq.no-mirror",
-	"rabbitmq.no-synchronised-mirror", "rabbitmq.only-member", "rabbitmq.no-majority",
-}
-
-// isOffline reports whether no client could use the partitions of an incident for most of its time. Their consumers have no incident
-// of their own if nothing is written, and would pass for idle.
-func isOffline(in *result.Incident) bool {
-	var periods Periods
-	for _, why := range in.Reasons {
-		rules := strings.Fields(why.Rule + " " + why.Because)
-		cutOff := why.Blocker == string(blocker.Partitioned) // such a replica can still have consumers
-		if !cutOff && sliceutil.Overlap(rules, OfflineRules) {
-			periods = append(periods, [2]result.Number{why.From, why.To})
-		}
-	}
-	return in.Side == result.WriteSide && periods.Total() > in.Length()/2
 }
 
 // measureWaitForRepair returns for how long an incident had lasted when the faults with which it began, or the run, ended.
@@ -132,7 +106,7 @@ func measureWaitForRepair(r *result.Result, in *result.Incident) (longest result
 		var waits []result.Number
 		for _, f := range listOnsetFaults(r, p[0]-in.Idle, p[0]) {
 			end := f.To
-			if isLowerBound(in) && (end.IsNever() || end > in.To) {
+			if (in.Open || in.Quiet > 0) && (end.IsNever() || end > in.To) {
 				end = in.To
 			}
 

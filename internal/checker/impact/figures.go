@@ -45,10 +45,10 @@ var figures = []Figure{
 	{Harm: result.HarmDiscarded, Rank: RankErased},
 	{Harm: result.HarmFailed, Metric: "failed_sends", Rank: RankFailed},
 	{Harm: result.HarmWaiting, Metric: "skipped", Rank: RankFailed},
-	{Side: result.WriteSide, Kind: result.Degraded, Metric: "write_degraded", Rank: RankDegraded},
-	{Side: result.ReadSide, Kind: result.Degraded, Metric: "read_degraded", Rank: RankDegraded},
+	{Side: result.WriteSide, Kind: result.Degraded, Metric: "write_availability", Rank: RankDegraded},
+	{Side: result.ReadSide, Kind: result.Degraded, Metric: "read_availability", Rank: RankDegraded},
 	{Harm: result.HarmWeak, Metric: "weak_acks", Rank: RankLagging},
-	{Side: result.ReadSide, Kind: result.Lagging, Metric: "read_lagging", Rank: RankLagging},
+	{Side: result.ReadSide, Kind: result.Lagging, Metric: "peak_lag", Rank: RankLagging},
 	{Harm: result.HarmDuplicate, Metric: "duplicates", Rank: RankMinor},
 	{Harm: result.HarmReordered, Metric: "reordered", Rank: RankMinor},
 }
@@ -58,7 +58,7 @@ func FigureOf(kind result.HarmKind) Figure {
 	return figures[slices.IndexFunc(figures, func(f Figure) bool { return f.Harm == kind })]
 }
 
-// Measure returns the number of messages, or the length of the longest incident.
+// Measure returns the number of messages, or the length of the longest incident. It decides what a report explains.
 func (f Figure) Measure(r *result.Result) result.Number {
 	if f.Harm != "" {
 		return result.Int(Count(r, f.Harm))
@@ -67,6 +67,14 @@ func (f Figure) Measure(r *result.Result) result.Number {
 		return in.Length()
 	}
 	return 0
+}
+
+// Value returns the number of messages, or the value of the metric.
+func (f Figure) Value(r *result.Result) result.Number {
+	if f.Harm != "" {
+		return f.Measure(r)
+	}
+	return r.Metrics[f.Metric]
 }
 
 // IsLoss reports whether the figure counts messages that are missing or wrong, for their consumers or in the log.
@@ -100,12 +108,14 @@ func expects(r *result.Result, metric string) bool {
 // IsNotable reports whether a run has so much of a harm that the report tells its cause.
 func (f Figure) IsNotable(r *result.Result) bool {
 	size := f.Measure(r)
+	writes, _ := MeasureService(r, result.WriteSide)
+	reads, _ := MeasureService(r, result.ReadSide)
 	switch {
 	case size == 0:
 		return false
-	case f.Side == result.ReadSide && IsAftermath(size, min(r.Metrics["deliveries_stopped"], r.Metrics["write_downtime"])):
+	case f.Side == result.ReadSide && IsAftermath(size, min(reads.Stopped.Length, writes.Outage.Length)):
 		return false
-	case f.Side == result.ReadSide && f.Kind != result.Down && !Exceeds(size, max(r.Metrics["delivery_downtime"], r.Metrics["deliveries_stopped"])):
+	case f.Side == result.ReadSide && f.Kind != result.Down && !Exceeds(size, reads.Outage.Length):
 		return false
 	case f.Harm == "": // slow service that is no longer than a worse incident of its side is a part of that
 		return !slices.ContainsFunc(figures, func(worse Figure) bool {
@@ -134,36 +144,29 @@ func isReorderedByFailure(h result.Harm) bool {
 func startsBehind(r *result.Result) bool {
 	fromStart := func(in result.Incident) bool { return in.Kind == result.Lagging && in.From <= 0 }
 	later := func(f result.Fault) bool { return f.From > 0 }
-	return slices.ContainsFunc(r.Incidents, fromStart) && slices.ContainsFunc(r.Faults, later) && !expects(r, "read_lagging")
+	return slices.ContainsFunc(r.Incidents, fromStart) && slices.ContainsFunc(r.Faults, later) && !expects(r, "peak_lag")
 }
 
-// IsStray reports whether an incident hit only a few messages, while other partitions or producers went on working. Its
-// length then says little: five failed sends, ten seconds apart, make an incident of 40 s. One that never ended is not stray.
-func IsStray(in *result.Incident) bool {
-	partial := len(in.Partitions) < in.PartitionsOf || (in.Side == result.WriteSide && len(in.Clients) < in.ClientsOf)
-	return partial && in.Messages < fewMessages && !in.Uncounted && !in.Open
-}
-
-// FindLongest returns the longest incident of a side and kind that is not stray, or nil. For a result without a
+// FindLongest returns the longest incident of a side and kind, or nil. For a result without a
 // ledger, the longest gap between two successes stands in for downtime.
 func FindLongest(r *result.Result, side result.Side, kind result.IncidentKind) (longest *result.Incident) {
-	if r.Ledger == nil && kind == result.Down {
-		if gap, open, _ := FindLongestGap(r, side); gap > 0 {
+	if r.Ledger == nil && r.Metrics.HasEarlierMeasure() && kind == result.Down {
+		if gap, open, _ := findLongestGap(r, side); gap > 0 {
 			return &result.Incident{Side: side, Kind: kind, To: gap, Open: open}
 		}
 	}
 	for i := range r.Incidents {
 		in := &r.Incidents[i]
-		if in.Side == side && in.Kind == kind && !IsStray(in) && (longest == nil || in.Worse(longest)) {
+		if in.Side == side && in.Kind == kind && (longest == nil || in.Worse(longest)) {
 			longest = in
 		}
 	}
 	return longest
 }
 
-// FindLongestGap stands in for the stop in a result of an earlier release. Its read gaps leave out the time in which writes
+// findLongestGap stands in for the stop in a result of an earlier release. Its read gaps leave out the time in which writes
 // were down, so a zero then proves nothing.
-func FindLongestGap(r *result.Result, side result.Side) (gap result.Number, open, ok bool) {
+func findLongestGap(r *result.Result, side result.Side) (gap result.Number, open, ok bool) {
 	gap, ok = r.Metrics[string(side)+"_outage"]
 	open = slices.ContainsFunc(r.Outages, func(o result.Outage) bool {
 		return o.Open && o.Kind == string(side) && o.Scope == "full" && o.To-o.From >= gap

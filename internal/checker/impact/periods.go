@@ -39,12 +39,12 @@ func ListPeriods(incidents ...*result.Incident) (list Periods) {
 	return list
 }
 
-// ListDisruptions returns the incidents of a run that a report tells. It leaves out stray ones, and the lag of a scenario
+// ListDisruptions returns the incidents of a run that a report tells. It leaves out the lag of a scenario
 // that begins with a backlog.
 func ListDisruptions(r *result.Result) (list []*result.Incident) {
 	withoutLag := startsBehind(r)
 	for i := range r.Incidents {
-		if in := &r.Incidents[i]; !IsStray(in) && (in.Kind != result.Lagging || !withoutLag) {
+		if in := &r.Incidents[i]; in.Kind != result.Lagging || !withoutLag {
 			list = append(list, in)
 		}
 	}

@@ -24,7 +24,7 @@ func Select(chosen *result.Result, runs []*result.Result) (list []Finding) {
 	for _, f := range figures {
 		notable := slices.DeleteFunc(slices.Clone(runs), func(r *result.Result) bool {
 			// Whether a stored message waited during an outage of writes is chance, and adds nothing to the table.
-			withWrites := r != chosen && f.Side == result.ReadSide && f.Kind == result.Down && !Exceeds(f.Measure(r), r.Metrics["write_downtime"])
+			withWrites := r != chosen && f.Side == result.ReadSide && f.Kind == result.Down && !Exceeds(f.Measure(r), r.Metrics["write_outage"])
 			return !f.IsNotable(r) || withWrites
 		})
 		open := slices.DeleteFunc(slices.Clone(runs), func(r *result.Result) bool { return FindOpen(r, f.Side) == nil })

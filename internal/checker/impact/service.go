@@ -3,98 +3,79 @@ package impact
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file has the measures of a report's table. Advice and the matrix use the same ones.
+// This file collects the metrics of a side for a report's table. It measures nothing itself.
 
-// stopMetrics begin the names of the metrics of a stop.
-var stopMetrics = map[result.Side]string{result.WriteSide: "writes", result.ReadSide: "deliveries"}
-
-// MeasureService returns the longest stop of a side, and its longest incident of each kind. ok is false if the run does
-// not measure the side, for example because no consumer ran.
+// MeasureService returns the metrics of a side. ok is false if the run does not measure it, for example because no consumer ran.
 func MeasureService(r *result.Result, side result.Side) (s result.Service, ok bool) {
-	longest := func(side result.Side, kind result.IncidentKind) (e result.Extent) {
-		if in := FindLongest(r, side, kind); in != nil {
-			e = result.Extent{Length: in.Length(), Open: isLowerBound(in)}
-		}
-		return e
-	}
-	s = result.Service{Down: longest(side, result.Down), Slow: longest(side, result.Degraded), Behind: longest(side, result.Lagging)}
-
-	if joined := r.Metrics["delivery_downtime"]; side == result.ReadSide && joined > s.Down.Length { // it includes the adjoining idle time
-		writes := longest(result.WriteSide, result.Down)
-		s.Down = result.Extent{Length: joined, Open: s.Down.Open || (writes.Open && !Exceeds(joined, writes.Length))}
+	if r.Metrics.HasEarlierMeasure() {
+		return readEarlierService(r, side)
 	}
 
-	name := stopMetrics[side]
-	s.Stopped.Length, ok = r.Metrics[name+"_stopped"]
-	s.Stopped.Open = r.Metrics[name+"_resumed"] == 0
-	if !ok {
-		s.Stopped.Length, s.Stopped.Open, ok = FindLongestGap(r, side)
+	name := string(side)
+	s.Down.Length, ok = r.Metrics[name+"_downtime"]
+	s.Outage.Length, s.Stopped.Length = r.Metrics[name+"_outage"], r.Metrics[name+"s_stopped"]
+	if availability, isMeasured := r.Metrics[name+"_availability"]; isMeasured && !availability.IsNever() {
+		s.Unavailable = result.Int(100) - availability
+	}
+	if side == result.ReadSide {
+		s.PeakLag = r.Metrics["peak_lag"]
 	}
 
-	// Downtime of about the same length is the same event, and gets one figure.
-	if stop, down := s.Stopped.Length, s.Down.Length; stop > 0 && !Exceeds(down, stop) && !Exceeds(stop, down) {
-		s.Down.Open = s.Down.Open || s.Stopped.Open
-		s.Stopped = s.Down
+	s.Unrecovered = FindOpen(r, side) != nil
+	s.Down.Open = s.Unrecovered
+	for _, o := range ListOutages(r, side) {
+		s.Down.Open = s.Down.Open || o.Open
+		s.Stopped.Open = s.Stopped.Open || o.Stopped.Open
 	}
-
-	s.Down.Open = s.Down.Open || FindOpen(r, side) != nil // what did not recover need not be the longest
+	s.Outage.Open = s.Down.Open
 	return s, ok
 }
 
-// isLowerBound reports whether no message of the load saw the end of an incident. Service may have recovered all the same.
-func isLowerBound(in *result.Incident) bool { return in.Open || in.Quiet > 0 }
-
-// MeasureUnseen returns for how much longer than a metric says its downtime may have lasted, because no message of the load
-// saw the end. That is at most until the load resumed, and Never if it did not.
-func MeasureUnseen(r *result.Result, metric string) (unseen result.Number) {
-	writes, _ := MeasureService(r, result.WriteSide)
-	reads, _ := MeasureService(r, result.ReadSide)
-	isOpen := map[string]bool{
-		"writes_stopped": writes.Stopped.Open, "write_downtime": writes.Down.Open, "read_idle": writes.Down.Open && r.Metrics["read_idle"] > 0,
-		"deliveries_stopped": reads.Stopped.Open, "delivery_downtime": reads.Down.Open, "read_downtime": FindOpen(r, result.ReadSide) != nil,
-	}
-	if !isOpen[metric] {
-		return 0
-	}
-
-	for _, in := range r.Incidents {
-		outlastsLoad := in.Quiet > 0 && in.To+in.Quiet >= r.Window[1]
-		counts := in.Side == result.WriteSide || !strings.HasPrefix(metric, "write") // reads also pause while writes are down
-		if (in.Open && counts) || outlastsLoad {
-			return result.Never
-		}
-		unseen = max(unseen, in.Quiet)
-	}
-	return cmp.Or(unseen, result.Never)
+// ListOutages returns the outages of a side in order of time. A result from before 0.9.0 has none.
+func ListOutages(r *result.Result, side result.Side) []result.Outage {
+	return slices.DeleteFunc(slices.Clone(r.Outages), func(o result.Outage) bool { return o.Kind != string(side) || r.Metrics.HasEarlierMeasure() })
 }
 
-// MeasureWorst returns the worst that a side suffered in any of some runs, by each measure. Slow service counts only
-// where it is notable.
-func MeasureWorst(chosen *result.Result, runs []*result.Result, side result.Side) (worst result.Service) {
+// readEarlierService returns the numbers that a release before 0.9.0 has stored. Its downtime is its longest outage.
+func readEarlierService(r *result.Result, side result.Side) (s result.Service, ok bool) {
+	name, all := string(side), "writes"
+	s.Down.Length = r.Metrics[name+"_downtime"]
+	if side == result.ReadSide {
+		all = "deliveries"
+		s.Down.Length = cmp.Or(r.Metrics["delivery_downtime"], s.Down.Length)
+	}
+
+	s.Stopped.Length, ok = r.Metrics[all+"_stopped"]
+	s.Stopped.Open = r.Metrics[all+"_resumed"] == 0
+	if !ok {
+		s.Stopped.Length, s.Stopped.Open, ok = findLongestGap(r, side)
+	}
+	if served, isMeasured := r.Metrics[name+"_served"]; isMeasured && !served.IsNever() {
+		s.Unavailable = result.Int(100) - served
+	}
+
+	s.Unrecovered = FindOpen(r, side) != nil
+	s.Down = result.Extent{Length: max(s.Down.Length, s.Stopped.Length), Open: s.Unrecovered || s.Stopped.Open}
+	s.Outage = s.Down
+	return s, ok
+}
+
+// MeasureWorst returns the worst value that any of some runs has for each metric of a side.
+func MeasureWorst(runs []*result.Result, side result.Side) (worst result.Service) {
 	raise := func(e *result.Extent, to result.Extent) {
 		*e = result.Extent{Length: max(e.Length, to.Length), Open: e.Open || to.Open}
 	}
-
 	for _, r := range runs {
 		s, _ := MeasureService(r, side)
 		raise(&worst.Stopped, s.Stopped)
 		raise(&worst.Down, s.Down)
-		worst.Unrecovered = worst.Unrecovered || FindOpen(r, side) != nil
-		if isNotable(r, side, result.Degraded) {
-			raise(&worst.Slow, s.Slow)
-		}
-		if isNotable(r, side, result.Lagging) && !startsBehind(chosen) {
-			raise(&worst.Behind, s.Behind)
-		}
+		raise(&worst.Outage, s.Outage)
+		worst.Unavailable, worst.PeakLag = max(worst.Unavailable, s.Unavailable), max(worst.PeakLag, s.PeakLag)
+		worst.Unrecovered = worst.Unrecovered || s.Unrecovered
 	}
 	return worst
-}
-
-func isNotable(r *result.Result, side result.Side, kind result.IncidentKind) bool {
-	return slices.ContainsFunc(figures, func(f Figure) bool { return f.Side == side && f.Kind == kind && f.IsNotable(r) })
 }

@@ -2,17 +2,13 @@ package impact
 
 import "github.com/mqsim/mqsim/result"
 
-// MeasureSides returns the downtime of a report's table as one figure for each side. Every output that has no room for both total
-// and partial downtime takes its figure from here.
+// MeasureSides returns the downtime of writes and of reads.
 func MeasureSides(r *result.Result) result.Downtime {
 	return result.Downtime{Writes: measureSide(r, result.WriteSide).Length, Reads: measureSide(r, result.ReadSide).Length}
 }
 
 func measureSide(r *result.Result, side result.Side) result.Extent {
 	s, _ := MeasureService(r, side)
-	if s.Stopped.Length > s.Down.Length {
-		return s.Stopped
-	}
 	return s.Down
 }
 

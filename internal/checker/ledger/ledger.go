@@ -1,10 +1,9 @@
 package ledger
 
 import (
-	"cmp"
 	"fmt"
-	"slices"
 
+	"github.com/mqsim/mqsim/internal/checker/outage"
 	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
@@ -16,6 +15,8 @@ type Run struct {
 	// The load lasts until Duration and the drain until Ended. Incidents that are over by Warmup are not reported.
 	Warmup, Duration, Ended sim.Time
 	SLO                     sim.Time
+	// Unpaced says that a producer sends as fast as it can.
+	Unpaced bool
 	// Findings are the losses and anomalies that the checker has classified.
 	Findings []Finding
 	// Unreachable, if set, returns for how much of a period a subscriber could not have read a partition. The history
@@ -57,26 +58,29 @@ type Ledger struct {
 	h          *workload.History
 	index      *workload.Index
 	outcomes   result.Ledger
-	lanes      []*lane // all that carried traffic
 	harms      harms
-	finalSends []finalSends // by producer
-	slots      []*lane      // those of the lane set that is open, by partition; the last one is for workload.NoPart
+	finalSends []finalSends       // by producer
+	missed     [][]*workload.Miss // by producer
+	failures   [][]outage.Message // by producer: the messages that it awaited in vain
+	readers    []*reader          // by group
 
-	// Indexes of the history, built when they are first needed.
-	missed    [][]*workload.Miss   // by producer
-	errors    map[sim.MsgID]uint16 // into History.Reasons
-	stalls    [][]*span            // by producer; see writeStalls
-	totals    map[party]*total     // see totalOf
-	processed [][]processed        // the times of deliveries, by consumer
+	// These are built when they are first needed.
+	errors map[sim.MsgID]uint16 // into History.Reasons
+	work   [][]work             // by consumer
 }
 
 // New accounts for every message of a run. It panics if the outcomes do not add up.
 func New(run Run) *Ledger {
-	l := &Ledger{run: run, h: run.History, index: workload.NewIndex(run.History), slots: make([]*lane, len(run.History.Parts())+1)}
+	l := &Ledger{run: run, h: run.History, index: workload.NewIndex(run.History)}
 	l.run.Ended = max(run.Ended, run.Duration)
 	l.finalSends = groupFinalSends(l.h)
 	l.outcomes.SLO = result.Seconds(run.SLO)
 	l.harms = harms{h: l.h, byKey: map[harmKey]*harm{}, missed: map[miss]bool{}}
+	l.missed, l.failures = make([][]*workload.Miss, len(l.h.Producers)), make([][]outage.Message, len(l.h.Producers))
+	for i := range l.h.Missed {
+		m := &l.h.Missed[i]
+		l.missed[m.Producer] = append(l.missed[m.Producer], m)
+	}
 	for p := range l.h.Producers {
 		l.accountWrites(p)
 	}
@@ -131,64 +135,4 @@ func (l *Ledger) Victims() (all [][]Victim) {
 		all = append(all, h.victims)
 	}
 	return all
-}
-
-// dealer spreads messages whose partition is unknown evenly over the partitions that they could have gone to.
-type dealer struct {
-	parts []uint32
-	next  int
-}
-
-func (d *dealer) deal() uint32 {
-	if len(d.parts) == 0 {
-		return workload.NoPart
-	}
-	d.next++
-	return d.parts[d.next%len(d.parts)]
-}
-
-// keepUsed leaves out the partitions to which no send went, unless none went anywhere.
-func (d *dealer) keepUsed(used map[uint32]bool) {
-	if rest := slices.DeleteFunc(slices.Clone(d.parts), func(part uint32) bool { return !used[part] }); len(rest) > 0 {
-		d.parts = rest
-	}
-}
-
-// laneSet holds the lanes of one producer or subscriber. Only one set is open at a time.
-type laneSet struct {
-	ledger *Ledger
-	blank  lane
-	limits map[int]sim.Time // by stream, where they differ from that of blank
-	list   []*lane          // in the order of their partitions, once the set is closed
-}
-
-func (l *Ledger) newLaneSet(blank lane) *laneSet {
-	blank.lastSuccess, blank.lastClient = distantPast, -1
-	return &laneSet{ledger: l, blank: blank}
-}
-
-func (l *Ledger) slot(part uint32) **lane { return &l.slots[min(part, uint32(len(l.slots)-1))] }
-
-func (s *laneSet) of(part uint32) *lane {
-	slot := s.ledger.slot(part)
-	if *slot == nil {
-		fresh := s.blank
-		fresh.part = part
-		if part != workload.NoPart {
-			fresh.stream = s.ledger.h.Parts()[part].Stream
-			fresh.limit = max(fresh.limit, s.limits[fresh.stream])
-		}
-		*slot, s.list = &fresh, append(s.list, &fresh)
-	}
-	return *slot
-}
-
-// close ends each lane of one producer or group with closeLane.
-func (s *laneSet) close(closeLane func(*lane)) {
-	slices.SortFunc(s.list, func(a, b *lane) int { return cmp.Compare(a.part, b.part) })
-	for _, n := range s.list {
-		closeLane(n)
-		*s.ledger.slot(n.part) = nil
-	}
-	s.ledger.lanes = append(s.ledger.lanes, s.list...)
 }

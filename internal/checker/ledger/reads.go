@@ -3,10 +3,10 @@ package ledger
 import (
 	"cmp"
 	"slices"
-	"sort"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/checker/autopsy"
+	"github.com/mqsim/mqsim/internal/checker/outage"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/result"
@@ -27,12 +27,14 @@ type reader struct {
 	*evidence
 	group int
 	out   *result.ReadOutcomes
-	limit sim.Time     // that of its fastest consumer
-	until sim.Time     // when the subscriber stopped waiting
-	live  map[int]bool // the streams that it reads during the load
-	lanes *laneSet
+	delay sim.Time   // the waits that it and its producers ask for
+	until sim.Time   // when the subscriber stopped waiting
+	start []sim.Time // by producer: when it began to read its messages; workload.Never if it does not
+	reads []bool     // by stream
+	live  []bool     // by stream: it reads that during the load
+	parts []uint32   // of the streams that it reads
 
-	unrouted dealer
+	unserved []outage.Message    // what it awaited in vain
 	inHand   map[sim.MsgID]int32 // the consumers of those that were still being processed when the run ended
 	failed   map[sim.MsgID]int   // how often the application failed to process a message
 	retries  int                 // see workload.ConsumerInfo.Retries
@@ -45,9 +47,6 @@ type evidence struct {
 	repeated []bool              // by the index of the first delivery; nil if no message was delivered twice
 	offsets  []bool              // by partition: it is a log, which consumers read by offset, not a queue
 
-	// These describe the subscriber whose turn it is.
-	start []sim.Time // by producer: when it began to read its messages; workload.Never if it does not
-	reads []bool     // by stream
 }
 
 // missed is a message that a group did not receive. The group of a lost message is -1.
@@ -65,56 +64,23 @@ func (l *Ledger) accountReads() {
 		failures[g] = append(failures[g], &l.h.Failures[i])
 	}
 	for g := range l.h.Groups {
-		r, streams := l.newReader(g, e), l.index.Streams(g)
+		r := l.newReader(g, e)
+		l.readers = append(l.readers, r)
 		for _, d := range failures[g] {
 			r.failed[d.ID]++
-			if d.Part != workload.NoPart {
-				n := r.lanes.of(d.Part)
-				n.failures = append(n.failures, d.At)
-			}
 		}
-		producers := l.index.Writers(streams...)
+		producers := l.index.Writers(l.index.Streams(g)...)
 		for _, id := range l.index.Acked(producers) {
 			r.account(id)
 		}
-		r.lanes.openStalled(g)
-		r.lanes.close(func(n *lane) { n.close(n.endsUnserved()) })
-		r.lanes.equalise()
-		r.lanes.markAbsent(-1, l.h.Groups[g].AbsentSince)
 		for _, p := range producers {
-			e.start[p] = workload.Never
-		}
-		for _, stream := range streams {
-			e.reads[stream] = false
-		}
-	}
-}
-
-// equalise counts a stall as lag if the same stall, or a longer one with the same end, is a mere pause in the lag of another lane of the subscriber.
-func (s *laneSet) equalise() {
-	lanes := slices.DeleteFunc(slices.Clone(s.list), func(n *lane) bool { return len(n.spans) == 0 })
-	if !slices.ContainsFunc(lanes, func(n *lane) bool { return len(n.pauses) > 0 }) {
-		return
-	}
-	for _, n := range lanes {
-		for i := range n.spans {
-			x := &n.spans[i]
-			same := func(o span) bool {
-				return max(o.from-x.from, o.to-x.to, x.to-o.to) < n.limit/2
-			}
-			if x.kind == result.Down && x.to-x.from < longStall*n.limit &&
-				slices.ContainsFunc(lanes, func(o *lane) bool { return slices.ContainsFunc(o.pauses, same) }) {
-				x.kind = result.Lagging
-			}
+			r.addFailedSends(p)
 		}
 	}
 }
 
 func (l *Ledger) gatherEvidence() *evidence {
-	e := &evidence{
-		missing: map[missed]*Finding{}, offsets: make([]bool, len(l.h.Parts())),
-		start: slices.Repeat([]sim.Time{workload.Never}, len(l.h.Producers)), reads: make([]bool, len(l.h.Streams)),
-	}
+	e := &evidence{missing: map[missed]*Finding{}, offsets: make([]bool, len(l.h.Parts()))}
 	for i := range l.run.Findings {
 		switch f := &l.run.Findings[i]; f.Kind {
 		case result.HarmLost:
@@ -139,44 +105,30 @@ func (l *Ledger) gatherEvidence() *evidence {
 }
 
 func (l *Ledger) newReader(group int, e *evidence) *reader {
-	info := &l.h.Groups[group]
+	info, streams := &l.h.Groups[group], l.index.Streams(group)
 	r := &reader{
-		Ledger: l, evidence: e, group: group, out: &l.outcomes.Reads[group], limit: distantFuture, until: l.run.Ended,
-		inHand: map[sim.MsgID]int32{}, failed: map[sim.MsgID]int{}, live: map[int]bool{},
+		Ledger: l, evidence: e, group: group, out: &l.outcomes.Reads[group], until: l.run.Ended, parts: l.index.PartsOf(streams...),
+		start: slices.Repeat([]sim.Time{workload.Never}, len(l.h.Producers)), reads: make([]bool, len(l.h.Streams)), live: make([]bool, len(l.h.Streams)),
+		inHand: map[sim.MsgID]int32{}, failed: map[sim.MsgID]int{},
 	}
 	r.out.Subscriber = info.Name
 	if info.Until > 0 {
 		r.until = min(r.until, info.Until)
 	}
-	blank := lane{side: result.ReadSide, owner: group, joined: distantFuture, loadEnd: min(r.until, l.run.Duration), unreachable: l.run.Unreachable}
-	limits := map[int]sim.Time{} // of the fastest consumer of each stream
-	starts := map[int]sim.Time{} // of its first one
+
 	for _, i := range l.index.Members(group) {
 		c := &l.h.Consumers[i]
-		if first, known := starts[c.Stream]; !known || c.Start < first {
-			starts[c.Stream] = c.Start
-		}
-		r.limit, r.reads[c.Stream], blank.joined = min(r.limit, l.limitOf(c)), true, min(blank.joined, c.Start)
+		r.reads[c.Stream] = true
 		r.live[c.Stream] = r.live[c.Stream] || c.Start < l.run.Duration
-		limits[c.Stream] = min(cmp.Or(limits[c.Stream], distantFuture), l.limitOf(c))
 		r.retries = max(r.retries, c.Retries)
-		if c.Process > 0 {
-			blank.busy = r.busyOrAll
-		}
 		for _, id := range c.InHand {
 			r.inHand[id] = int32(i)
 		}
-	}
-	streams := l.index.Streams(group)
-	for _, stream := range streams {
-		for _, p := range l.index.Writers(stream) {
-			r.start[p] = min(r.start[p], max(starts[stream], 0))
+		for _, p := range l.index.Writers(c.Stream) {
+			r.start[p] = min(r.start[p], max(c.Start, 0))
+			r.delay = max(r.delay, c.Delay+l.h.Producers[p].Delay)
 		}
 	}
-	blank.limit = r.limit
-	r.lanes = l.newLaneSet(blank)
-	r.lanes.limits = limits
-	r.unrouted.parts = l.index.PartsOf(streams...)
 	return r
 }
 
@@ -196,121 +148,30 @@ func (r *reader) account(id sim.MsgID) {
 		return
 	}
 	if !r.h.Owes(r.group, id) {
-		r.unowed(id)
+		if r.h.External != nil {
+			r.settle(r.h.External.Claim(r.group, id))
+		}
 		return
 	}
 	r.out.Owed++
-	s := r.h.Send(id)
-	op := operation{id: id, client: -1, begin: max(r.h.WaitsSince(r.group, id), start), end: r.until}
-	timed := start < r.run.Duration // a subscriber that starts in the drain only checks what is there
-	var part uint32
-	if k := r.h.Received(r.group, id); k > 0 {
-		d := &r.h.Deliveries[k-1]
-		op.begin = max(op.begin, r.leftProducer(id, r.h.WaitsSince(r.group, id), d.At))
-		part, op.client, op.end, op.served = d.Part, int32(d.Consumer), max(d.At, op.begin), true
-		if len(r.live) > 1 && r.failed[id] > 0 { // so does such a consumer of its dead letters
-			timed = timed && r.live[r.h.Consumers[d.Consumer].Stream]
-		}
-		op.bad = timed && op.end-op.begin > r.limitOf(&r.h.Consumers[d.Consumer])
-		if part == workload.NoPart { // from a retry topic, or a queue that the scenario does not declare
-			part, timed = r.partOf(s), timed && (op.bad || s.Part != workload.NoPart || d.Offset < 0)
-			op.delayed = r.failed[id] > 0
-			op.aside = op.delayed && r.run.Unreachable != nil && r.run.Unreachable(r.group, part, d.At-1, d.At) > 0
-		}
-		switch {
-		case r.repeated != nil && r.repeated[k-1]:
-			r.out.Duplicated++
-		case op.bad:
-			r.out.Late++
-		default:
-			r.out.InTime++
-		}
-		if own := r.partOf(s); timed && op.bad && r.expiredIn(own, part, &op) {
-			n := r.lanes.of(own)
-			n.vanished = append(n.vanished, op.begin)
-			return
-		}
-	} else {
-		part, op.bad = r.partOf(s), true
-		if consumer, ok := r.inHand[id]; ok {
-			op.client = consumer
-		}
-		if !r.undelivered(id, s, part) || op.end-op.begin <= r.limit {
-			return // only a message that has been waiting too long is part of an incident
-		}
-	}
-	if part == workload.NoPart {
-		part = r.unrouted.deal()
-	}
-	if timed {
-		r.addTo(part, &op)
-	}
-}
 
-// addTo adds the wait for a message to the lane of a partition.
-func (r *reader) addTo(part uint32, op *operation) {
-	n := r.lanes.of(part)
-	op.retried = op.bad && r.failed[op.id] > 0
-	op.parked = op.retried && !op.served && r.retries > 0
-	n.add(*op)
-	if op.served && (len(r.missing) > 0 || len(r.h.Streams) > 1) {
-		n.served = append(n.served, op.end)
+	s, k := r.h.Send(id), r.h.Received(r.group, id)
+	if k == 0 {
+		r.accountUndelivered(id, s)
+		return
 	}
-}
 
-// unowed accounts for a message that the subscriber was not waiting for.
-func (r *reader) unowed(id sim.MsgID) {
-	if r.h.External != nil {
-		r.settle(r.h.External.Claim(r.group, id))
+	d := &r.h.Deliveries[k-1]
+	c := &r.h.Consumers[d.Consumer]
+	isTimed := r.live[c.Stream] // a subscriber that starts in the drain only checks what is there
+	switch {
+	case r.repeated != nil && r.repeated[k-1]:
+		r.out.Duplicated++
+	case isTimed && d.At-max(r.h.WaitsSince(r.group, id), start, r.findRelease(id, s)) > r.limitOf(c):
+		r.out.Late++
+	default:
+		r.out.InTime++
 	}
-	if k := r.h.Received(r.group, id); k > 0 && r.h.Deliveries[k-1].Part != workload.NoPart {
-		n := r.lanes.of(r.h.Deliveries[k-1].Part)
-		n.unowed = append(n.unowed, r.h.Deliveries[k-1].At)
-	}
-}
-
-// expiredIn reports whether a message that was delivered from a dead-letter queue had begun its wait in its own queue,
-// which could not be read. When it moved is not known.
-func (r *reader) expiredIn(own, from uint32, op *operation) bool {
-	return own != workload.NoPart && from != workload.NoPart && !r.h.Producers[op.id.Producer()].Reached(r.h.Parts()[from].Stream) &&
-		r.failed[op.id] == 0 && r.run.Unreachable != nil &&
-		r.run.Unreachable(r.group, own, op.begin, op.end) >= min(mostOf(op.end-op.begin), clearStall*r.limit)
-}
-
-// leftProducer returns when a delivered message began to wait for its subscriber. One that counted as sent without a
-// response, just as its producer was blocked, was still in the producer's connection until the end of that stall.
-func (r *reader) leftProducer(id sim.MsgID, sent, delivered sim.Time) sim.Time {
-	if !r.h.Producers[id.Producer()].Unconfirmed || delivered-sent <= r.limit {
-		return sent
-	}
-	stalls := r.writeStalls(int(id.Producer()))
-	for i := sort.Search(len(stalls), func(i int) bool { return stalls[i].to > sent }); i < len(stalls); i++ {
-		switch s := stalls[i]; {
-		case delivered < s.to-s.lane.limit:
-			return sent
-		case s.from <= sent+s.lane.limit:
-			return min(s.to, delivered)
-		}
-	}
-	return sent
-}
-
-// writeStalls returns the downtime of a producer's lanes, in the order in which it ended.
-func (l *Ledger) writeStalls(producer int) []*span {
-	if l.stalls == nil {
-		l.stalls = make([][]*span, len(l.h.Producers))
-		for _, n := range l.lanes {
-			for i := range n.spans {
-				if s := &n.spans[i]; n.side == result.WriteSide && s.kind == result.Down {
-					l.stalls[n.owner] = append(l.stalls[n.owner], s)
-				}
-			}
-		}
-		for _, list := range l.stalls {
-			slices.SortStableFunc(list, func(a, b *span) int { return cmp.Compare(a.to, b.to) })
-		}
-	}
-	return l.stalls[producer]
 }
 
 // settle accounts for a message that the subscriber of a served session was not waiting for.
@@ -330,81 +191,107 @@ func (r *reader) settle(c workload.Claim) {
 	r.out.Owed++
 }
 
-// partOf is the partition from which the subscriber would have received a message; workload.NoPart if unknown.
-func (r *reader) partOf(s *workload.Send) uint32 {
+// partOf is the partition from which the subscriber would receive a message that was sent to one; workload.NoPart if unknown.
+func (r *reader) partOf(sentTo uint32) uint32 {
 	switch {
-	case s.Part != workload.NoPart && r.reads[r.h.Parts()[s.Part].Stream]:
-		return s.Part
-	case len(r.unrouted.parts) == 1:
-		return r.unrouted.parts[0]
+	case sentTo != workload.NoPart && r.reads[r.h.Parts()[sentTo].Stream]:
+		return sentTo
+	case len(r.parts) == 1:
+		return r.parts[0]
 	}
 	return workload.NoPart
 }
 
-// gone accounts for a message that no subscriber has received and no broker serves. If it is timed, its lane learns of it.
-func (r *reader) gone(id sim.MsgID, f *Finding, part uint32, timed bool) {
-	if timed {
-		n, since := r.lanes.of(part), max(r.h.Deliverable(id), r.start[id.Producer()])
-		switch harm := (result.Harm{Kind: f.Kind, Cause: f.Cause, By: f.By}); {
-		case harm.DroppedAtOnce():
-			n.unstored = append(n.unstored, since)
-		case f.Cause == autopsy.Compaction: // a later record of its key waits in its place
-		case f.Cause == autopsy.Retention:
-			n.vanished, n.expired = append(n.vanished, since), append(n.expired, since)
-		case f.Cause == autopsy.DiscardedBySplit:
-			n.splitOff = append(n.splitOff, since)
-			fallthrough
-		default:
-			n.vanished, n.lost = append(n.vanished, since), append(n.lost, since)
-		}
+// addUnserved notes that the subscriber awaited a message until some time, and did not get it. wasStored says that
+// it waited in its partition.
+func (r *reader) addUnserved(id sim.MsgID, s *workload.Send, until sim.Time, wasStored bool) {
+	if r.start[id.Producer()] >= r.run.Duration {
+		return
 	}
+
+	var m outage.Message
+	r.describeWait(&m, id, s, max(until, r.h.Deliverable(id)))
+	if !wasStored {
+		m.Stored = workload.Never
+	}
+	if consumer, ok := r.inHand[id]; ok {
+		m.Consumer = consumer
+	}
+	r.unserved = append(r.unserved, m)
+}
+
+// accountGone accounts for a message that no subscriber has received and no broker serves.
+func (r *reader) accountGone(id sim.MsgID, s *workload.Send, f *Finding) {
 	switch f.Cause {
+	case autopsy.Compaction: // a later record of its key is awaited in its place
+		r.release(compacted)
+		return
 	case autopsy.Retention:
 		r.release(retention)
-	case autopsy.Compaction:
-		r.release(compacted)
 	default:
 		r.out.Lost++
 	}
+
+	switch harm := (result.Harm{Kind: f.Kind, Cause: f.Cause, By: f.By}); {
+	case harm.DroppedAtOnce():
+		r.addUnserved(id, s, r.h.Deliverable(id), false)
+	case r.isUnreachable(s, r.run.Duration-r.run.SLO, r.run.Duration): // nothing shows that the message is gone
+		r.addUnserved(id, s, min(r.until, r.run.Duration), true)
+	case f.Cause == autopsy.Retention:
+		r.addMissed(id, s)
+	default:
+		r.addUnserved(id, s, r.h.Deliverable(id), false)
+	}
 }
 
-// undelivered accounts for a message that the subscriber never received, and reports whether it is still waiting in its partition.
-func (r *reader) undelivered(id sim.MsgID, s *workload.Send, part uint32) (waiting bool) {
+// addMissed notes that a stored message expired or was skipped. It had been waiting only if its partition could not be read.
+func (r *reader) addMissed(id sim.MsgID, s *workload.Send) {
+	at := r.h.Deliverable(id)
+	r.addUnserved(id, s, at, r.isUnreachable(s, at, at+r.run.SLO))
+}
+
+// isUnreachable reports whether a failure kept the subscriber from reading the partition of a message at some time in a period.
+func (r *reader) isUnreachable(s *workload.Send, from, to sim.Time) bool {
+	return r.run.Unreachable != nil && r.run.Unreachable(r.group, r.partOf(s.Part), from, to) > 0
+}
+
+// accountUndelivered accounts for a message that the subscriber never received.
+func (r *reader) accountUndelivered(id sim.MsgID, s *workload.Send) {
 	var f Finding
 	if known := cmp.Or(r.missing[missed{id, -1}], r.missing[missed{id, r.group}]); known != nil {
 		f = *known
 	}
 	if f.Filtered {
 		r.release(filtered)
-		return false
+		return
 	}
-	timed := part != workload.NoPart && len(r.missing) > 0 && r.start[id.Producer()] < r.run.Duration
 	if !s.Served() && !r.h.ReceivedByAny(id) {
-		r.gone(id, &f, part, timed)
-		return false
+		r.accountGone(id, s, &f)
+		return
 	}
+
+	part := r.partOf(s.Part)
 	kind, retry := result.HarmSkipped, f.By == "fail" && r.failed[id] > 0 && r.failed[id] <= r.retries
 	switch _, inHand := r.inHand[id]; {
-	case retry || inHand || (s.Served() && !f.Passed && !r.passed(part, s.Done)):
+	case retry: // it waits in a retry topic, and not on its partition
 		r.out.Waiting++
 		kind = result.HarmWaiting
+		r.addUnserved(id, s, r.h.Deliverable(id), true)
+	case inHand || (s.Served() && !f.Passed && !r.passed(part, s.Done)):
+		r.out.Waiting++
+		kind = result.HarmWaiting
+		r.addUnserved(id, s, r.until, true)
 	case r.diverted(id) || (s.Served() && strings.HasSuffix(f.By, "dead-letter-exchange")): // the latter has no consumer
-		if timed && r.failed[id] == 0 { // it expired while it waited
-			n := r.lanes.of(part)
-			n.vanished = append(n.vanished, max(s.Done, r.start[id.Producer()]))
+		if r.failed[id] == 0 { // it expired while it waited
+			r.addMissed(id, s)
 		}
 		r.release(deadLettered)
-		return false
+		return
 	default:
-		// The message of a queue that a competing group has taken did not wait.
 		r.out.Skipped++
-		if timed && (r.offsets[part] || !r.h.ReceivedFrom(id, r.reads)) {
-			n := r.lanes.of(part)
-			since := max(r.h.Deliverable(id), r.start[id.Producer()])
-			n.expired = append(n.expired, since)
-			if !r.offsets[part] { // its queue has dropped it
-				n.vanished = append(n.vanished, since)
-			}
+		isTakenByRival := (part == workload.NoPart || !r.offsets[part]) && r.h.ReceivedFrom(id, r.reads)
+		if !isTakenByRival {
+			r.addMissed(id, s)
 		}
 	}
 	status := ""
@@ -416,7 +303,6 @@ func (r *reader) undelivered(id sim.MsgID, s *workload.Send, part uint32) (waiti
 	if kind == result.HarmSkipped {
 		r.harms.keep(&f, id, part)
 	}
-	return kind == result.HarmWaiting && (!retry || !r.passed(part, s.Done)) // else its partition has gone on
 }
 
 func (r *reader) release(reason string) {
@@ -434,7 +320,7 @@ func (r *reader) passed(part uint32, acked sim.Time) bool {
 	}
 	if r.newest == nil {
 		r.newest = map[uint32]sim.Time{}
-		for k := range r.index.Deliveries(r.group, distantPast, distantFuture) {
+		for k := range r.index.Deliveries(r.group, -workload.Never, workload.Never) {
 			d := &r.h.Deliveries[k]
 			if s := r.h.Send(d.ID); s != nil && s.Outcome() == models.Acked && r.h.Received(r.group, d.ID) == k+1 {
 				if newest, known := r.newest[d.Part]; !known || s.Done > newest {
@@ -456,67 +342,4 @@ func (r *reader) diverted(id sim.MsgID) bool {
 		}
 	}
 	return false
-}
-
-// busyOrAll is busy for one consumer of the subscriber, for all of them if consumer is -1, or for anyConsumer.
-func (r *reader) busyOrAll(consumer int32, from, to sim.Time) bool {
-	one := consumer == anyConsumer
-	if consumer >= 0 {
-		return r.busy(consumer, from, to)
-	}
-	for _, i := range r.index.Members(r.group) {
-		if r.busy(int32(i), from, to) == one {
-			return one
-		}
-	}
-	return !one
-}
-
-// anyConsumer asks busyOrAll whether at least one consumer was busy.
-const anyConsumer = -2
-
-// busy reports whether a consumer spent nearly all of a period processing messages. A partition that waits for such a
-// consumer is lagging, not down. One that only repeats messages makes no progress, so repeats count only briefly.
-func (l *Ledger) busy(consumer int32, from, to sim.Time) bool {
-	c := &l.h.Consumers[consumer]
-	if c.Process == 0 {
-		return false
-	}
-	if l.processed == nil {
-		l.processed = make([][]processed, len(l.h.Consumers))
-		for i := range l.h.Deliveries {
-			d := &l.h.Deliveries[i]
-			l.processed[d.Consumer] = append(l.processed[d.Consumer], processed{d.At, d.Flags&workload.First != 0})
-		}
-		for i := range l.h.Failures { // a failed attempt is work too, if the message gets through in the end
-			d := &l.h.Failures[i]
-			succeeds := l.h.Send(d.ID) != nil && l.h.Received(l.h.Consumers[d.Consumer].Group, d.ID) > 0
-			l.processed[d.Consumer] = append(l.processed[d.Consumer], processed{d.At, succeeds})
-		}
-		for i := range l.h.Consumers {
-			slices.SortStableFunc(l.processed[i], func(a, b processed) int { return cmp.Compare(a.at, b.at) })
-			if len(l.h.Consumers[i].InHand) > 0 {
-				l.processed[i] = append(l.processed[i], processed{l.run.Ended, true})
-			}
-		}
-	}
-	done := l.processed[consumer]
-	var fresh, repeats sim.Time
-	first := sort.Search(len(done), func(i int) bool { return done[i].at > from })
-	began := func(i int) sim.Time { return done[i].at - c.ProcessAt(done[i].at) }
-	for i, until := first, from; i < len(done) && began(i) < to; i++ {
-		if spent := max(0, min(done[i].at, to)-max(began(i), until)); done[i].first {
-			fresh += spent
-		} else {
-			repeats += spent
-		}
-		until = done[i].at
-	}
-	return fresh+min(repeats, fresh+settling*l.run.SLO) >= mostOf(to-from)
-}
-
-// processed is the end of a consumer's work on a message, which may bring its group closer to a first delivery.
-type processed struct {
-	at    sim.Time
-	first bool
 }

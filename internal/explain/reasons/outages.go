@@ -13,7 +13,7 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
-// This file says how the Outages of a result, the gaps between two successes, have ended.
+// This file says how the Outages of a result have ended.
 
 // Waiter is a cluster whose programs name what they wait for.
 type Waiter interface {
@@ -33,38 +33,19 @@ func (s *Explainer) EndOutages(endings []checker.Ending) {
 	rules := c.Endings()
 	for i, e := range endings {
 		o := &s.r.Outages[i]
-		switch {
-		case e.Open:
-		case s.othersWereRead(&e, endings):
-			o.EndedHow = result.OthersRead
-		default:
-			why := s.Record.Explain(s.outage(&e), s.Origin)
-			for k := range why.Parts {
-				s.resolveSetting(&why.Parts[k], why.Subjects[k])
-			}
+		if e.Open {
+			continue
+		}
 
-			o.EndedHow = s.endedHow(s.r.Model, o, &why)
-			if o.Scope == "full" {
-				s.addRules(o, &why, rules)
-			}
+		why := s.Record.Explain(s.outage(&e), s.Origin)
+		for k := range why.Parts {
+			s.resolveSetting(&why.Parts[k], why.Subjects[k])
+		}
+		o.EndedHow = s.endedHow(s.r.Model, o, &why)
+		if o.Scope == "full" {
+			s.addRules(o, &why, rules)
 		}
 	}
-}
-
-// othersWereRead reports whether a gap in all reads of a group ended with a new message of another partition, while the
-// stalled one went on waiting.
-func (s *Explainer) othersWereRead(e *checker.Ending, all []checker.Ending) bool {
-	if !e.Read || e.Partition != "" {
-		return false
-	}
-
-	read := &s.ev.History.Deliveries[e.Delivery]
-	isOwn := func(p checker.Ending) bool { return p.Read && p.Client == e.Client && p.Partition != "" }
-	stalledToo := func(p checker.Ending) bool {
-		return isOwn(p) && p.To == e.To && p.Partition == s.partitionName(read.Part)
-	}
-	outlasts := func(p checker.Ending) bool { return isOwn(p) && p.From <= e.From && p.To > e.To }
-	return s.ev.History.Send(read.ID).Due > e.From && !slices.ContainsFunc(all, stalledToo) && slices.ContainsFunc(all, outlasts)
 }
 
 // outage finds the step in which an outage ended.

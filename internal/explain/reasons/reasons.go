@@ -7,7 +7,6 @@ import (
 	"strconv"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/checker"
 	"github.com/mqsim/mqsim/internal/explain/backlog"
 	"github.com/mqsim/mqsim/internal/explain/cited"
 	"github.com/mqsim/mqsim/internal/explain/criticalpath"
@@ -155,20 +154,6 @@ func (s *Explainer) decide(in *result.Incident, p wait.Proposal) (out result.Par
 		out.Reasons = append(out.Reasons, r)
 	}
 	return out
-}
-
-// Pauses fills in the reasons of the pauses of all writes that were too short to be incidents. endings correspond to the outages.
-func (s *Explainer) Pauses(endings []checker.Ending) {
-	for i := range s.r.Outages {
-		o := &s.r.Outages[i]
-		from, to := timeOf(o.From), timeOf(o.To)
-		if o.Kind != "write" || o.Scope != "full" || o.Fault == "" || to-from >= s.SLO {
-			continue
-		}
-		for _, x := range wait.Pause(s.ev, from, to, s.pathOf(&endings[i])) {
-			o.Reasons = append(o.Reasons, s.reason(x.Cause, x.From, x.To))
-		}
-	}
 }
 
 // reason words a cause for the version that ran.

@@ -23,12 +23,10 @@ type metricSource struct {
 var (
 	downFirst    = []result.IncidentKind{result.Down, result.Degraded, result.Lagging}
 	laggingFirst = []result.IncidentKind{result.Lagging, result.Down, result.Degraded}
-	downOrPaused = []result.IncidentKind{result.Down, paused}
-	degradedOnly = []result.IncidentKind{result.Degraded}
 )
 
-// deliveryMetrics have a row for each side, because deliveries also stop when nothing is written.
-const deliveryMetrics = "deliveries_stopped deliveries_resumed delivery_downtime"
+// readMetrics have a row for each side, because reads are also down when nothing is written.
+const readMetrics = "read_availability read_downtime read_outage reads_stopped"
 
 // metricSources leads from the metric of a failed expectation to the findings that explain it.
 var metricSources = []metricSource{
@@ -43,21 +41,10 @@ var metricSources = []metricSource{
 	{metrics: "send_status", harms: []result.HarmKind{result.HarmWeak, result.HarmFailed}},
 	{metrics: "duplicates redelivered", harms: []result.HarmKind{result.HarmDuplicate}},
 	{metrics: "reordered", harms: []result.HarmKind{result.HarmReordered}},
-	{metrics: "write_degraded", side: result.WriteSide, kinds: degradedOnly},
-	{metrics: "read_degraded", side: result.ReadSide, kinds: degradedOnly},
-	{metrics: "read_lagging late", side: result.ReadSide, kinds: laggingFirst},
-	{metrics: "writes_stopped writes_resumed write_outage write_outage_partial write_unavailable failover", side: result.WriteSide, kinds: downOrPaused},
-	{
-		metrics: "write_downtime write_availability write_availability_partial write_served late_acks read_idle p50 p99 p999 max",
-		side:    result.WriteSide, kinds: downFirst,
-	},
-	{
-		metrics: "read_downtime read_outage read_outage_partial read_unavailable read_availability read_availability_partial read_served " +
-			"late_deliveries e2e_p50 e2e_p99 e2e_p999 e2e_max",
-		side: result.ReadSide, kinds: downFirst,
-	},
-	{metrics: deliveryMetrics, side: result.ReadSide, kinds: []result.IncidentKind{result.Down}},
-	{metrics: deliveryMetrics, side: result.WriteSide, kinds: downOrPaused},
+	{metrics: "peak_lag late", side: result.ReadSide, kinds: laggingFirst},
+	{metrics: "write_availability write_downtime write_outage writes_stopped late_acks p50 p99 p999 max", side: result.WriteSide, kinds: downFirst},
+	{metrics: readMetrics + " late_deliveries e2e_p50 e2e_p99 e2e_p999 e2e_max", side: result.ReadSide, kinds: downFirst},
+	{metrics: readMetrics, side: result.WriteSide, kinds: downFirst},
 }
 
 // SplitCheck returns the names and numbers in an expectation. The first is its metric.
@@ -99,30 +86,9 @@ func (source *metricSource) find(r *result.Result) (f finding, ok bool) {
 		f.Figure = impact.Figure{Side: source.side, Kind: kind, Metric: result.IncidentMetric(source.side, kind), Rank: impact.RankDown}
 		f.incident = impact.FindLongest(r, source.side, kind)
 
-		// impact.FindLongest ignores an incident that held up only stray messages, but an expectation can fail on one.
-		i := slices.IndexFunc(r.Incidents, func(in result.Incident) bool { return in.Side == source.side && in.Kind == kind })
-		if f.incident == nil && i >= 0 {
-			f.incident = &r.Incidents[i]
-		}
-		if kind == paused {
-			f.incident = findPause(r)
-		}
 		if f.incident != nil {
 			return f, true
 		}
 	}
 	return f, false
-}
-
-// paused is the kind of a gap in all writes that was too short to be an incident. It occurs only in findings, never in a result.
-const paused result.IncidentKind = "paused"
-
-// findPause returns the longest outage whose reasons are known as an incident of the kind paused, or nil.
-func findPause(r *result.Result) (longest *result.Incident) {
-	for _, o := range r.Outages {
-		if len(o.Reasons) > 0 && (longest == nil || o.To-o.From > longest.Length()) {
-			longest = &result.Incident{Side: result.WriteSide, Kind: paused, From: o.From, To: o.To, Reasons: o.Reasons}
-		}
-	}
-	return longest
 }

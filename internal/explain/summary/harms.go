@@ -7,7 +7,6 @@ import (
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/impact"
-	"github.com/mqsim/mqsim/internal/checker/ledger"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -238,10 +237,15 @@ func (c *composer) tellSideEffects() {
 	r := c.Chosen
 
 	// Consumers get nothing only during downtime, or while messages are lost or skipped. No incident has the latter, since nothing waited.
-	down := ledger.TimeIn(r.Incidents, func(in *result.Incident) bool { return in.Kind == result.Down })
-	idle := max(r.Metrics["read_idle"], r.Metrics["deliveries_stopped"])
-	if impact.Count(r, result.HarmLost)+impact.Count(r, result.HarmSkipped) > 0 && idle >= 2*down+briefBreak {
-		length := wordLength(max(r.Metrics["read_idle"], idle-down))
+	var down impact.Periods
+	for i := range r.Incidents {
+		if in := &r.Incidents[i]; in.Kind == result.Down {
+			down = append(down, impact.ListPeriods(in)...)
+		}
+	}
+	reads := impact.MeasureSides(r).Reads
+	if impact.Count(r, result.HarmLost)+impact.Count(r, result.HarmSkipped) > 0 && reads >= 2*down.Total()+briefBreak {
+		length := wordLength(reads - down.Total())
 		c.addLine(r, result.BlockLine{What: i18n.Textf("a partition or queue delivered nothing for %s, because its messages were lost or skipped", length)})
 	}
 

@@ -77,7 +77,7 @@ func hasReleased(r *result.Result) bool {
 
 // measureSide returns the table's figures for one run.
 func (c *composer) measureSide(r *result.Result, side result.Side) result.Service {
-	return impact.MeasureWorst(c.Chosen, []*result.Result{r}, side)
+	return impact.MeasureWorst([]*result.Result{r}, side)
 }
 
 func measureDowntime(s result.Service) result.Number { return max(s.Stopped.Length, s.Down.Length) }

@@ -6,7 +6,6 @@ import (
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/impact"
-	"github.com/mqsim/mqsim/internal/checker/ledger"
 	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/result"
 )
@@ -56,7 +55,7 @@ func listPieces(in *result.Incident) (list []piece) {
 
 	// Incidents are only folded into one if they have the same main reason.
 	for _, p := range in.Occurrences {
-		if why := ledger.MainReason(in); len(in.Reasons) > 0 && (p[1] <= in.From || p[0] >= in.To) {
+		if why := in.MainReason(); len(in.Reasons) > 0 && (p[1] <= in.From || p[0] >= in.To) {
 			why.From, why.To = p[0], p[1]
 			list = append(list, piece{why, in, in.Partitions})
 		}
@@ -308,7 +307,7 @@ func (w *wait) word(r *result.Result) result.BlockLine {
 func (w *wait) chooseLabel(r *result.Result) i18n.Msg {
 	in, period := w.pieces[0].incident, w.findPeriod()
 	both := w.has(result.WriteSide) && w.has(result.ReadSide)
-	idle := r.Metrics["deliveries_stopped"] > 0 && isSilent(r, result.WriteSide, period) && isSilent(r, result.ReadSide, period)
+	idle := impact.MeasureSides(r).Reads > 0 && isSilent(r, result.WriteSide, period) && isSilent(r, result.ReadSide, period)
 
 	switch slow := isSlow(in); {
 	case in.Weak > in.Messages/2:

@@ -7,7 +7,6 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
-	"github.com/mqsim/mqsim/internal/checker/ledger"
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
@@ -51,7 +50,7 @@ func isLesser(in *result.Incident, all []result.Incident) bool {
 	return (len(worse) >= maxIncidents && slices.ContainsFunc(worse, sameKind)) || slices.ContainsFunc(worse, func(o result.Incident) bool {
 		dwarfs := sameKind(o) && !in.Open && in.Length() < min(o.Length()/sample.MinorShare, result.Seconds(2*transition))
 		edge := in.Kind != result.Down && in.Length() < o.Length() && in.From < o.To && o.From < in.To
-		return o.Subscriber == in.Subscriber && (dwarfs || (edge && ledger.MainReason(&o).Text == ledger.MainReason(in).Text))
+		return o.Subscriber == in.Subscriber && (dwarfs || (edge && o.MainReason().Text == in.MainReason().Text))
 	})
 }
 
@@ -294,25 +293,4 @@ func (b *builder) subscriber(name string) i18n.Text {
 		name = strconv.Quote(name) // it could be read as a word of the sentence
 	}
 	return i18n.Textf("group %s", name)
-}
-
-// shortPause tells the longest gap in acknowledgements after a fault if it was too short to be an incident, as a fast
-// failover is.
-func (b *builder) shortPause(r *result.Result) {
-	gaps := slices.DeleteFunc(slices.Clone(r.Outages), func(o result.Outage) bool { return o.Kind != "write" || o.Scope != "full" || o.Open })
-	pauses := slices.DeleteFunc(slices.Clone(gaps), func(o result.Outage) bool { return o.Fault == "" })
-	isOfLoad := func(in result.Incident) bool { return in.Side == result.WriteSide && !in.IsFinalSend() }
-	if r.Ledger == nil || len(pauses) == 0 || slices.ContainsFunc(r.Incidents, isOfLoad) {
-		return
-	}
-	longest := slices.MaxFunc(pauses, func(x, y result.Outage) int { return (x.To - x.From).Cmp(y.To - y.From) })
-	took := longest.To - longest.From
-	if took >= r.Ledger.SLO || (gaps[0].Fault == "" && gaps[0].To < longest.From) { // the producers have gaps anyway, for example because they linger
-		return
-	}
-	text := i18n.Textf("writes resume after a pause of %s, within the SLO of %s", Length(took), exact(timeOf(r.Ledger.SLO)))
-	if len(pauses) > 1 {
-		text = i18n.Textf("%s (the longest of %d pauses)", text, len(pauses))
-	}
-	b.add(entry{at: timeOf(longest.To), kind: result.MomentPause, weight: essential, text: text, because: waits(result.Degraded, longest.Reasons)})
 }

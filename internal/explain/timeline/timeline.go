@@ -83,7 +83,6 @@ func Build(run *runview.Run, r *result.Result) []result.Moment {
 	b.faults()
 	b.events(0)
 	b.incidents(r)
-	b.shortPause(r)
 	b.harms(r)
 	b.releases(r)
 	b.pageCacheAssumption(r)

@@ -109,9 +109,6 @@ func widen(ev *sample.Evidence, in *result.Incident, all []result.Incident, limi
 		}
 	}
 	in.Partitions = names
-	if len(in.Clients) == in.ClientsOf && len(names) == in.PartitionsOf {
-		in.Share = result.Int(100)
-	}
 }
 
 // bystanders reports whether a lane of an incident mostly had no cause of its own. If others had one, it also returns the

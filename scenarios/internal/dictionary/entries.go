@@ -15,7 +15,6 @@ var EntryKeys = List{
 	{"producerRate", "The total messages/s of all producers of all topics, a bandwidth (20MB/s), or max."},
 	{"consumersPerTopic", "The number of consumers per topic (default 1). They form one group; on RocketMQ, each topic has its own: g, g-t1, g-t2 and so on."},
 	{"streams", "The detailed way to define the load. Each entry is a topic or queue with its own producers and consumers. Set it at the top level or in a system."},
-	{"outageThreshold", "The shortest interruption that counts as downtime (default 200ms)."},
 	{"slo", "The time within which a message must be acknowledged or consumed to count towards availability (default 1s). " +
 		"Real brokers also pause and stall, and miss it more often."},
 	{"quiet", "Ends the drain phase when no message has been delivered and no response has arrived for this long " +

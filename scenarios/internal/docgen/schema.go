@@ -185,7 +185,7 @@ func (l *Language) topSchema() js {
 		"assumed": described(arrayOf(js{"enum": l.Values["assumed"]}), dictionary.Keys.Meaning("assumed")),
 		"seed":    described(integer(0, 1<<62), dictionary.Keys.Meaning("seed")), "duration": ref("duration"),
 		"warmup": ref("duration"), "drain": mappingOf(js{"quiet": ref("duration"), "limit": ref("duration")}),
-		"outageThreshold": ref("duration"), "slo": ref("duration"), "workload": l.workloadSchema(),
+		"slo": ref("duration"), "workload": l.workloadSchema(),
 		"streams": arrayOf(ref("stream")), "hardware": oneOf(dictionary.Keys.Meaning("hardware"), l.Values["hardware"]...),
 		"zones": zonesSchema(), "network": network, "disk": diskSchema(), "cpu": cpuSchema(), "boot": hardwareKeys("boot", boot),
 		"systems": js{"type": "object", "properties": systems, "patternProperties": js{"^x-": true}, "minProperties": 1, "additionalProperties": ref("entry")},

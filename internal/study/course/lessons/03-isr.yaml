@@ -21,9 +21,9 @@ question:
   en: With acks=1, who has to wait when one follower is cut off?
   zh: acks=1 时，一个 follower 断开后，谁会被卡住？
 choices:
-  - {en: The consumer, zh: 消费者, if: kafka-acks1.read_downtime > 0 and kafka-acks1.write_downtime == 0}
-  - {en: The producers, zh: 生产者, if: kafka-acks1.write_downtime > 0}
-  - {en: Neither, zh: 都不会, if: kafka-acks1.read_downtime == 0 and kafka-acks1.write_downtime == 0}
+  - {en: The consumer, zh: 消费者, if: kafka-acks1.read_outage > 0 and kafka-acks1.write_outage == 0}
+  - {en: The producers, zh: 生产者, if: kafka-acks1.write_outage > 0}
+  - {en: Neither, zh: 都不会, if: kafka-acks1.read_outage == 0 and kafka-acks1.write_outage == 0}
 
 stops:
   - at: {view: stalled, step: produce, message: 2}
@@ -74,16 +74,16 @@ stops:
     zh: 网络恢复。broker-2 补齐了落下的消息，重新加入 ISR。
 
 figures:
-  - {metric: read_downtime, en: Acknowledged messages unreadable, zh: 已确认的消息读不到}
-  - {metric: write_downtime, en: Writes stalled, zh: 写入阻塞}
+  - {metric: read_outage, en: Acknowledged messages unreadable, zh: 已确认的消息读不到}
+  - {metric: write_outage, en: Writes stalled, zh: 写入阻塞}
 verdict:
   en: >-
-    With acks=1 the producers noticed nothing, but the consumer waited {kafka-acks1.read_downtime}. With acks=all the producers
-    waited {kafka-acks-all.write_downtime}, and nothing was acknowledged before it could be read.
-  zh: acks=1 时生产者毫无察觉，消费者却等了 {kafka-acks1.read_downtime}。acks=all 时生产者等了 {kafka-acks-all.write_downtime}，但消息一经确认就能读到。
+    With acks=1 the producers noticed nothing, but the consumer waited {kafka-acks1.read_outage}. With acks=all the producers
+    waited {kafka-acks-all.write_outage}, and nothing was acknowledged before it could be read.
+  zh: acks=1 时生产者毫无察觉，消费者却等了 {kafka-acks1.read_outage}。acks=all 时生产者等了 {kafka-acks-all.write_outage}，但消息一经确认就能读到。
 holds:
-  - kafka-acks1.write_downtime == 0 and 10 < kafka-acks1.read_downtime < 16
-  - kafka-acks-all.read_downtime == 0 and 10 < kafka-acks-all.write_downtime < 16
+  - kafka-acks1.write_outage == 0 and 10 < kafka-acks1.read_outage < 16
+  - kafka-acks-all.read_outage == 0 and 10 < kafka-acks-all.write_outage < 16
   - kafka-acks-all.isr_min == 2
 
 try:
@@ -93,9 +93,9 @@ try:
   system: kafka-acks-all
   set: [{key: topic.min.insync.replicas, value: 3}]
   choices:
-    - {en: "As before, when broker-2 leaves the ISR", zh: 和之前一样，broker-2 被移出 ISR 时, if: 10 < kafka-acks-all.write_downtime < 16}
-    - {en: Only when broker-2 is back, zh: 要等 broker-2 回来, if: kafka-acks-all.write_downtime > 30}
-    - {en: They never stop, zh: 写入根本不会中断, if: kafka-acks-all.write_downtime == 0}
+    - {en: "As before, when broker-2 leaves the ISR", zh: 和之前一样，broker-2 被移出 ISR 时, if: 10 < kafka-acks-all.write_outage < 16}
+    - {en: Only when broker-2 is back, zh: 要等 broker-2 回来, if: kafka-acks-all.write_outage > 30}
+    - {en: They never stop, zh: 写入根本不会中断, if: kafka-acks-all.write_outage == 0}
   stops:
     - at: {view: waiting, step: fact, host: broker-1}
       highlight: [{fact: ISR}, {marker: high-watermark}]
@@ -108,11 +108,11 @@ try:
       en: The link is back, and broker-2 has rejoined the ISR. Only now is the producer's retry acknowledged.
       zh: 网络恢复，broker-2 重新加入 ISR。直到这时，生产者的重试才得到确认。
   figures:
-    - {metric: write_downtime, en: Writes stalled, zh: 写入阻塞}
+    - {metric: write_outage, en: Writes stalled, zh: 写入阻塞}
   verdict:
-    en: Writes stalled for {kafka-acks-all.write_downtime}. If you require every replica, none may fail.
-    zh: 写入共中断 {kafka-acks-all.write_downtime}。要求所有副本都在，就容不下任何一个副本故障。
-  holds: [30 < kafka-acks-all.write_downtime < 35]
+    en: Writes stalled for {kafka-acks-all.write_outage}. If you require every replica, none may fail.
+    zh: 写入共中断 {kafka-acks-all.write_outage}。要求所有副本都在，就容不下任何一个副本故障。
+  holds: [30 < kafka-acks-all.write_outage < 35]
 
 interview:
   en: >-

@@ -22,9 +22,9 @@ question:
   en: With default settings, what does the slave take over?
   zh: 默认配置下，slave 能接手什么？
 choices:
-  - {en: Reads and writes, zh: 读和写, if: default.read_downtime < 30 and default.write_downtime < 34}
-  - {en: Only reads, zh: 只有读, if: default.read_downtime < 30 and default.write_downtime > 34}
-  - {en: Nothing, zh: 都不能, if: default.read_downtime > 30 and default.write_downtime > 34}
+  - {en: Reads and writes, zh: 读和写, if: default.read_outage < 30 and default.write_outage < 34}
+  - {en: Only reads, zh: 只有读, if: default.read_outage < 30 and default.write_outage > 34}
+  - {en: Nothing, zh: 都不能, if: default.read_outage > 30 and default.write_outage > 34}
 
 stops:
   - at: {view: crash, step: replicate, message: 1}
@@ -45,8 +45,8 @@ stops:
     cards: [R07, R53]
     en: >-
       Clients ask for the route every 30 s. This consumer now finds only the slave in it, and reads on from there after a gap of
-      {default.read_downtime}.
-    zh: 客户端每 30 秒主动查询一次路由。消费者这时发现路由里只剩 slave，于是改从 slave 读，消费共中断了 {default.read_downtime}。
+      {default.read_outage}.
+    zh: 客户端每 30 秒主动查询一次路由。消费者这时发现路由里只剩 slave，于是改从 slave 读，消费共中断了 {default.read_outage}。
   - at: {view: crash, step: failed, message: 5}
     highlight: [{request: deliver, last: 1, uncounted: true}, {row: sent}]
     decides: true
@@ -64,15 +64,15 @@ stops:
     zh: 开启 slaveReadEnable 后，“繁忙”的 master 在宕机之前就会让消费者改读 slave。繁忙是指正在读取的消息距离所有 topic 共用的日志末尾，超过了 master 内存（这里设得很小）的 40%，再读多半要访问磁盘。
 
 figures:
-  - {metric: read_downtime, en: Reads down, zh: 消费中断}
-  - {metric: write_downtime, en: "Writes down, until the run ended", zh: 写入中断（直到运行结束）}
+  - {metric: read_outage, en: Reads down, zh: 消费中断}
+  - {metric: write_outage, en: "Writes down, until the run ended", zh: 写入中断（直到运行结束）}
 verdict:
   en: >-
-    The slave took over reads after {default.read_downtime}, and never took a write. The consumer that had already been sent to
+    The slave took over reads after {default.read_outage}, and never took a write. The consumer that had already been sent to
     the slave saw no interruption.
-  zh: 消费中断 {default.read_downtime}后由 slave 接手，写入则一直无人接手。此前已改读 slave 的消费者完全没有中断。
+  zh: 消费中断 {default.read_outage}后由 slave 接手，写入则一直无人接手。此前已改读 slave 的消费者完全没有中断。
 holds:
-  - slave-read-enable.read_downtime == 0 < default.read_downtime
+  - slave-read-enable.read_outage == 0 < default.read_outage
   - default.elections == 0 and default.fault.throughput == 0
 
 try:
@@ -83,8 +83,8 @@ try:
   set: [{key: version, value: "5.3"}]
   label: {en: "Version 5.3, default settings", zh: 5.3 版本，默认配置}
   choices:
-    - {en: "Yes, after the route is refreshed", zh: 会，路由刷新后就接手, if: default.read_downtime < 30}
-    - {en: "No, reads stay down", zh: 不会，消费一直中断, if: default.read_downtime > 35}
+    - {en: "Yes, after the route is refreshed", zh: 会，路由刷新后就接手, if: default.read_outage < 30}
+    - {en: "No, reads stay down", zh: 不会，消费一直中断, if: default.read_outage > 35}
   stops:
     - at: {view: crash, step: down}
       highlight: [{host: broker-a-0}]
@@ -102,7 +102,7 @@ try:
     en: >-
       Reads never resume, and {default.waiting} messages stay unread. In 5.x a slave serves reads only if slaveReadEnable is set.
     zh: 消费始终没有恢复，{default.waiting} 条消息无人读取。5.x 的 slave 必须开启 slaveReadEnable 才接受读请求。
-  holds: [default.read_downtime > 40]
+  holds: [default.read_outage > 40]
 
 interview:
   en: >-

@@ -37,14 +37,14 @@ stops:
   - at: {view: appointed, step: metadata, host: producer-0}
     en: >-
       Only now does the producer ask for the route, as it does every 30 s, and learn of the new master. Writes were down for
-      {controller.write_downtime}.
-    zh: 生产者每 30 秒才查询一次路由，直到现在才知道新 master。写入中断了 {controller.write_downtime}。
+      {controller.write_outage}.
+    zh: 生产者每 30 秒才查询一次路由，直到现在才知道新 master。写入中断了 {controller.write_outage}。
   - at: {view: voted, step: role}
     highlight: [{request: vote, last: 2}, {row: sent}]
     en: >-
       With DLedger, the two surviving brokers miss the master's heartbeats and hold a Raft election. After {since-fault} they have a
-      new master. Yet this producer's route is stale too, and writes are down for {dledger.write_downtime}.
-    zh: DLedger 模式下，剩下的两个 broker 收不到 master 的心跳，发起 Raft 选举，在 {since-fault}后选出新 master。但生产者的路由同样是旧的，写入中断了 {dledger.write_downtime}。
+      new master. Yet this producer's route is stale too, and writes are down for {dledger.write_outage}.
+    zh: DLedger 模式下，剩下的两个 broker 收不到 master 的心跳，发起 Raft 选举，在 {since-fault}后选出新 master。但生产者的路由同样是旧的，写入中断了 {dledger.write_outage}。
   - at: {view: turns, step: ack, message: 4}
     highlight: [{request: produce, last: 2, uncounted: true}, {row: a/orders-0}, {row: b/orders-0}]
     cards: [R56]
@@ -59,16 +59,16 @@ stops:
 
 figures:
   - {metric: failed_sends, en: Failed sends, zh: 发送失败数}
-  - {metric: write_downtime, en: Writes down, zh: 写入中断}
+  - {metric: write_outage, en: Writes down, zh: 写入中断}
 verdict:
   en: >-
     With two groups no send failed. With one group {controller.failed_sends} did, however quick the election, because the
     producer had no other master in its route.
   zh: 有两个组时没有一次发送失败。只有一个组时，不管选举多快，都失败了 {controller.failed_sends} 次，因为生产者的路由里没有别的 master。
 holds:
-  - two-groups.elections == 0 and two-groups.write_downtime == 0
+  - two-groups.elections == 0 and two-groups.write_outage == 0
   - controller.failed_sends == dledger.failed_sends
-  - 10 < 0.99 * dledger.write_downtime < controller.write_downtime < 1.01 * dledger.write_downtime
+  - 10 < 0.99 * dledger.write_outage < controller.write_outage < 1.01 * dledger.write_outage
 
 try:
   text:
@@ -89,9 +89,9 @@ try:
   figures:
     - {metric: failed_sends, en: Failed sends, zh: 发送失败数}
   verdict:
-    en: Only {controller.failed_sends} sends fail, in a pause of {controller.write_outage}. Nearly all of the outage was the stale route.
-    zh: 只有 {controller.failed_sends} 次发送失败，写入仅停顿 {controller.write_outage}。之前的中断几乎全是路由过期造成的。
-  holds: [0 < controller.failed_sends < 15, controller.write_outage < 1.5]
+    en: Only {controller.failed_sends} sends fail, in a pause of {controller.writes_stopped}. Nearly all of the outage was the stale route.
+    zh: 只有 {controller.failed_sends} 次发送失败，写入仅停顿 {controller.writes_stopped}。之前的中断几乎全是路由过期造成的。
+  holds: [0 < controller.failed_sends < 15, controller.writes_stopped < 1.5]
 
 interview:
   en: >-

@@ -17,9 +17,9 @@ question:
   en: What happens to the queue?
   zh: 这个队列会怎样？
 choices:
-  - {en: The other nodes keep serving it, zh: 其他节点继续提供服务, if: rabbitmq-plain.read_downtime < 2}
-  - {en: It stops and comes back empty, zh: 暂时不可用，恢复后消息丢失, if: rabbitmq-plain.read_downtime > 10 and rabbitmq-plain.lost > 0}
-  - {en: It stops and comes back with its messages, zh: 暂时不可用，恢复后消息还在, if: rabbitmq-plain.read_downtime > 10 and rabbitmq-plain.lost == 0}
+  - {en: The other nodes keep serving it, zh: 其他节点继续提供服务, if: rabbitmq-plain.read_outage < 2}
+  - {en: It stops and comes back empty, zh: 暂时不可用，恢复后消息丢失, if: rabbitmq-plain.read_outage > 10 and rabbitmq-plain.lost > 0}
+  - {en: It stops and comes back with its messages, zh: 暂时不可用，恢复后消息还在, if: rabbitmq-plain.read_outage > 10 and rabbitmq-plain.lost == 0}
 
 stops:
   - at: {view: crash, step: deliver}
@@ -52,17 +52,17 @@ stops:
     zh: 消息 B 和 C 是在宕机前一刻确认的。它们排在积压的消息之后，现在也送到了消费者。
 
 figures:
-  - {metric: read_downtime, en: Reads down, zh: 消费中断}
-  - {metric: write_downtime, en: Writes down, zh: 写入中断}
+  - {metric: read_outage, en: Reads down, zh: 消费中断}
+  - {metric: write_outage, en: Writes down, zh: 写入中断}
   - {metric: lost, en: Confirmed messages lost, zh: 丢失的已确认消息}
 verdict:
   en: >-
-    The queue was down for {rabbitmq-plain.read_downtime}, although two of three nodes were healthy. No confirmed message was
+    The queue was down for {rabbitmq-plain.read_outage}, although two of three nodes were healthy. No confirmed message was
     lost. It is durable, but not highly available.
-  zh: 尽管三个节点中有两个正常，队列还是中断了 {rabbitmq-plain.read_downtime}。已确认的消息一条没丢：它做到了持久化，但不是高可用。
+  zh: 尽管三个节点中有两个正常，队列还是中断了 {rabbitmq-plain.read_outage}。已确认的消息一条没丢：它做到了持久化，但不是高可用。
 holds:
   - 1.9 < rabbitmq-plain.amplification < 2.5   # two hops between nodes
-  - rabbitmq-plain.write_downtime > 10 and rabbitmq-plain.nacked > 1000
+  - rabbitmq-plain.write_outage > 10 and rabbitmq-plain.nacked > 1000
 
 try:
   text:

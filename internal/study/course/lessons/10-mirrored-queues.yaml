@@ -51,9 +51,9 @@ stops:
   - at: {view: three, step: deliver, from: n2, message: 4}
     highlight: [{request: deliver, last: 1}, {row: processed}]
     en: >-
-      The clients have reconnected; without mirrors they wait {plain.write_outage} for n1. The new master redelivers all messages
+      The clients have reconnected; without mirrors they wait {plain.writes_stopped} for n1. The new master redelivers all messages
       for which it has seen no consumer acknowledgement, so {mirrored-3.duplicates} arrive twice.
-    zh: 客户端已经重连；没有镜像的话，要等 n1 重启，中断 {plain.write_outage}。凡是没见到消费者 ack 的消息，新 master 都会重新投递，所以有 {mirrored-3.duplicates} 条重复。
+    zh: 客户端已经重连；没有镜像的话，要等 n1 重启，中断 {plain.writes_stopped}。凡是没见到消费者 ack 的消息，新 master 都会重新投递，所以有 {mirrored-3.duplicates} 条重复。
   - at: {view: five, step: replicate, host: n1}
     highlight: [{request: replicate, from: n1}, {request: deliver}]
     en: >-
@@ -63,7 +63,7 @@ stops:
 
 figures:
   - {metric: steady.throughput, en: Throughput before the crash, zh: 宕机前的吞吐量}
-  - {metric: write_downtime, en: Writes down for more than 1 s, zh: 超过 1 秒的写入中断}
+  - {metric: write_outage, en: Writes down for more than 1 s, zh: 超过 1 秒的写入中断}
 verdict:
   en: >-
     It falls from {mirrored-3.steady.throughput} to {mirrored-5.steady.throughput}. Each new node is one more copy to send over
@@ -73,7 +73,7 @@ holds:
   - 3.7 * mirrored-3.steady.throughput < plain.steady.throughput < 4.3 * mirrored-3.steady.throughput
   - 5.6 * mirrored-5.steady.throughput < plain.steady.throughput < 6.4 * mirrored-5.steady.throughput
   - mirrored-3.lost == 0 and mirrored-3.duplicates > 1
-  - mirrored-3.write_downtime == 0 and plain.write_downtime > 10
+  - mirrored-3.write_outage == 0 and plain.write_outage > 10
 
 try:
   text:
@@ -106,7 +106,7 @@ try:
       It reaches {mirrored-5.steady.throughput}, and still survives the crash. The cost depends on the number of mirrors, not of
       nodes.
     zh: 吞吐量达到{mirrored-5.steady.throughput}，而且照样扛住了宕机。代价取决于镜像数，而不是节点数。
-  holds: [mirrored-5.steady.throughput > 70, mirrored-5.lost == 0, mirrored-5.write_downtime == 0]
+  holds: [mirrored-5.steady.throughput > 70, mirrored-5.lost == 0, mirrored-5.write_outage == 0]
 
 interview:
   en: >-

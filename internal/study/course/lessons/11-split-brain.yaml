@@ -66,13 +66,13 @@ stops:
     highlight: [{request: forward, from: n1, last: 1}, {request: ack, last: 2}, {row: sent, host: producer-0}]
     en: >-
       The partition heals. The messages that waited on n1 reach the new leader, and are confirmed at last, after up to
-      {quorum.write_downtime}. If autoheal restarts n1 first, the producer has to send them again.
-    zh: 分区恢复。等在 n1 上的消息送到了新 leader，终于得到确认，最长的等了 {quorum.write_downtime}。如果 autoheal 先重启 n1，生产者就必须重发。
+      {quorum.write_outage}. If autoheal restarts n1 first, the producer has to send them again.
+    zh: 分区恢复。等在 n1 上的消息送到了新 leader，终于得到确认，最长的等了 {quorum.write_outage}。如果 autoheal 先重启 n1，生产者就必须重发。
 
 figures:
   - {metric: lost, en: Confirmed messages lost, zh: 丢失的已确认消息}
   - {metric: split_brain, en: Split brain, zh: 脑裂时长}
-  - {metric: write_downtime, en: Longest wait of a producer, zh: 生产者最长等待}
+  - {metric: write_outage, en: Longest wait of a producer, zh: 生产者最长等待}
 verdict:
   en: >-
     The mirrored queue served both sides, and lost {mirrored.lost} confirmed messages. The quorum queue lost none, because it
@@ -81,7 +81,7 @@ verdict:
 holds:
   - mirrored.lost.discarded-after-partition == mirrored.lost
   - quorum.split_brain == 0 < mirrored.split_brain
-  - mirrored.write_downtime < 30 < quorum.write_downtime and quorum.failed_sends == 0
+  - mirrored.write_outage < 30 < quorum.write_outage and quorum.failed_sends == 0
 
 try:
   text:
@@ -91,8 +91,8 @@ try:
   set: [{key: broker.cluster_partition_handling, value: pause_minority}]
   choices:
     - {en: "Yes, as before", zh: 还会丢，和之前一样, if: mirrored.lost > 0}
-    - {en: "No, but n1's producer cannot write", zh: 不会，但 n1 的生产者无法写入, if: mirrored.lost == 0 and mirrored.write_downtime > 30}
-    - {en: "No, and both sides keep writing", zh: 不会，而且两边都能继续写入, if: mirrored.lost == 0 and mirrored.write_downtime < 30}
+    - {en: "No, but n1's producer cannot write", zh: 不会，但 n1 的生产者无法写入, if: mirrored.lost == 0 and mirrored.write_outage > 30}
+    - {en: "No, and both sides keep writing", zh: 不会，而且两边都能继续写入, if: mirrored.lost == 0 and mirrored.write_outage < 30}
   stops:
     - at: {view: split, step: down, host: n1}
       highlight: [{host: n1}, {row: sent, host: producer-0}]
@@ -106,13 +106,13 @@ try:
       zh: 分区恢复。n1 以镜像的身份重新启动，它没有独自确认过消息，也就没有什么可丢的。
   figures:
     - {metric: lost, en: Confirmed messages lost, zh: 丢失的已确认消息}
-    - {metric: write_downtime, en: Longest wait of a producer, zh: 生产者最长等待}
+    - {metric: write_outage, en: Longest wait of a producer, zh: 生产者最长等待}
   verdict:
     en: >-
-      No confirmed message is lost, because n1 pauses itself. Its producer cannot write for {mirrored.write_downtime}: the same
+      No confirmed message is lost, because n1 pauses itself. Its producer cannot write for {mirrored.write_outage}: the same
       trade-off as with the quorum queue. A partition that heals before n1 has paused still splits the mirrored queue.
-    zh: n1 会自行暂停，已确认的消息不再丢失。代价是它的生产者有 {mirrored.write_downtime}无法写入，这与仲裁队列的取舍相同。但如果分区在 n1 暂停之前就恢复，镜像队列仍会脑裂。
-  holds: [mirrored.lost == 0, mirrored.split_brain == 0, mirrored.write_downtime > 30, quorum.failed_sends == 0]
+    zh: n1 会自行暂停，已确认的消息不再丢失。代价是它的生产者有 {mirrored.write_outage}无法写入，这与仲裁队列的取舍相同。但如果分区在 n1 暂停之前就恢复，镜像队列仍会脑裂。
+  holds: [mirrored.lost == 0, mirrored.split_brain == 0, mirrored.write_outage > 30, quorum.failed_sends == 0]
 
 interview:
   en: >-

@@ -19,6 +19,6 @@ faults:
 expect:
   all: [lost == 0]
   "4.1":
-    - {check: "read_outage_partial in 40s..52s", because: "the dead member's partitions wait for the end of its session"}
+    - {check: "read_outage in 40s..52s", because: "the dead member's partitions wait for the end of its session"}
   static:
-    - {check: "read_outage_partial in 40s..52s", because: "its next incarnation is refused until then (UNRELEASED_INSTANCE_ID)"}
+    - {check: "read_outage in 40s..52s", because: "its next incarnation is refused until then (UNRELEASED_INSTANCE_ID)"}

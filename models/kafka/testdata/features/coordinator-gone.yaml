@@ -27,11 +27,11 @@ expect:
   all:
     - {check: violations == 0, because: "everything is read when the coordinator is back"}
   kraft-3.9:
-    - {check: read_outage < 2s, because: "two partitions are read on, once in a poll()"}
-    - {check: read_outage_partial in 24s..29s, because: "the third has another leader 7 s to 9 s after the crash"}
+    - {check: reads_stopped < 2s, because: "two partitions are read on, once in a poll()"}
+    - {check: read_outage in 24s..29s, because: "the third has another leader 7 s to 9 s after the crash"}
   zookeeper-2.8:
-    - {check: read_outage in 25s..32s, because: "from the removal of the dead broker on, 4 s to 8 s after the crash"}
+    - {check: reads_stopped in 25s..32s, because: "from the removal of the dead broker on, 4 s to 8 s after the crash"}
   one-copy-2.8:
-    - {check: read_outage < 2s, because: "nothing changes for the partitions of the other brokers, but that"}
+    - {check: reads_stopped < 2s, because: "nothing changes for the partitions of the other brokers, but that"}
   one-copy-2.4:
-    - {check: read_outage in 25s..32s, because: "brokers name the dead one until they know better; then there is nobody to find"}
+    - {check: reads_stopped in 25s..32s, because: "brokers name the dead one until they know better; then there is nobody to find"}

@@ -22,8 +22,8 @@ expect:
     - {check: lost == 0, because: the leader lives}
     - {check: skipped == 0, because: a consumer keeps its position when it changes the replica}
   kafka-2.8:
-    - {check: read_outage >= 24s, because: it is read from the follower that is cut off}
+    - {check: reads_stopped >= 24s, because: it is read from the follower that is cut off}
   kafka-3.6:
-    - {check: read_outage < 9s, because: "writes wait for the follower too, so a message waits only if it was acknowledged just before the cut"}
+    - {check: reads_stopped < 9s, because: "writes wait for the follower too, so a message waits only if it was acknowledged just before the cut"}
   acks-1:
-    - {check: read_outage in 3s..9s, because: "until the follower has left the ISR, 4 s to 6 s, and the consumer asks the leader again"}
+    - {check: reads_stopped in 3s..9s, because: "until the follower has left the ISR, 4 s to 6 s, and the consumer asks the leader again"}

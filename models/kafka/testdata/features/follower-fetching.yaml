@@ -26,7 +26,7 @@ expect:
     - {check: duplicates == 0, because: a consumer keeps its position when it changes the replica}
     - {check: elections == 0, because: the leader lives}
   near:
-    - {check: read_outage < 1500ms, during: cut, because: it does not read from the leader}
+    - {check: reads_stopped < 1500ms, during: cut, because: it does not read from the leader}
     - {check: e2e_p50 > leader.e2e_p50, during: steady, because: the follower hears of the high watermark a fetch later}
   leader:
-    - {check: read_outage > 10s, because: "nobody is in its rack, so it reads from the leader, from which it is cut"}
+    - {check: reads_stopped > 10s, because: "nobody is in its rack, so it reads from the leader, from which it is cut"}

@@ -10,6 +10,6 @@ faults:
   - {at: 10s, duration: 35s, action: pause, selector: primary}
 expect:
   all: [lost == 0]
-  default: [{check: write_downtime in 29s..32s, because: request.timeout.ms}]
-  idle-5s: [{check: write_downtime in 7s..18s, because: the election and about one idle period}]
-  idle-1s: [write_downtime in 7s..13s]
+  default: [{check: write_outage in 29s..32s, because: request.timeout.ms}]
+  idle-5s: [{check: write_outage in 7s..18s, because: the election and about one idle period}]
+  idle-1s: [write_outage in 7s..13s]

@@ -11,5 +11,5 @@ faults:
   - {at: 5s, action: disk-corrupt, selector: controller, what: truncate, path: "__cluster_metadata-0/*.log", offset: 10, systems: [controller]}
 expect:
   all: [lost == 0]
-  broker: [{check: write_outage in 7s..11s, because: "its process dies at the next record and is fenced, and the ISR goes on without it"}]
-  controller: [{check: write_outage < 1s, because: another controller takes over}]
+  broker: [{check: writes_stopped in 7s..11s, because: "its process dies at the next record and is fenced, and the ISR goes on without it"}]
+  controller: [{check: writes_stopped < 1s, because: another controller takes over}]

@@ -13,8 +13,8 @@ systems:
 faults:
   - {name: two, at: 10s, action: kill, selector: broker-2+broker-3, duration: 25s}
 expect:
-  in-all-files: [write_outage >= 25s]
-  in-brokers-files: [write_outage <= 12s]
-  in-controllers-files: [write_outage >= 25s]
-  of-the-topic: [write_outage >= 25s]
-  controllers-are-brokers: [write_outage >= 25s]
+  in-all-files: [writes_stopped >= 25s]
+  in-brokers-files: [writes_stopped <= 12s]
+  in-controllers-files: [writes_stopped >= 25s]
+  of-the-topic: [writes_stopped >= 25s]
+  controllers-are-brokers: [writes_stopped >= 25s]

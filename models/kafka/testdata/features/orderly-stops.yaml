@@ -17,4 +17,4 @@ systems:
 faults:
   - {name: stop, at: 15s, action: stop, duration: 5s, selector: brokers, mode: all, stagger: 25s}
 expect:
-  kafka: [write_outage_partial <= 2s]
+  kafka: [write_outage <= 2s]

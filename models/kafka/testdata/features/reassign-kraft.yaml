@@ -26,8 +26,8 @@ expect:
     - {check: skipped == 0, because: nothing is cut}
     - {check: duplicates == 0, because: the producer is idempotent}
   v3.9:
-    - {check: write_outage < 2s, because: "E + C"}
+    - {check: writes_stopped < 2s, because: "E + C"}
   v4.1:
-    - {check: write_outage < 2s, because: "E + C"}
+    - {check: writes_stopped < 2s, because: "E + C"}
   controller-dies:
-    - {check: write_outage < 8s, because: "at the worst the quorum elects first: 2 to 4 s, then E + C"}
+    - {check: writes_stopped < 8s, because: "at the worst the quorum elects first: 2 to 4 s, then E + C"}

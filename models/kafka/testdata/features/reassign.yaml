@@ -26,7 +26,7 @@ expect:
   all:
     - {check: lost == 0, because: "the old replicas are deleted when all new ones are in sync"}
     - {check: elections == 1, because: "the old leader is not among the new replicas"}
-    - {check: write_outage < 2s, because: "E + C"}
+    - {check: writes_stopped < 2s, because: "E + C"}
     - {check: skipped == 0, because: nothing is cut}
   v3.9:
     - {check: duplicates == 0, because: the producer is idempotent}

@@ -33,13 +33,13 @@ operations:
   - {at: 11s, do: set-config, definition: {log.cleaner.min.cleanable.ratio: 0.1, producer.id.expiration.ms: 3600000, num.io.threads: 16}}
 expect:
   min-isr:
-    - {check: write_outage in 34s..37s, because: "from 5 s to 40 s + a retry: the ISR shrinks to one by D, and one is not enough until the setting changes"}
+    - {check: writes_stopped in 34s..37s, because: "from 5 s to 40 s + a retry: the ISR shrinks to one by D, and one is not enough until the setting changes"}
     - {check: lost == 0, because: the one replica lives}
   default-of-all:
-    - {check: write_outage in 34s..37s, because: "the same through the default of all brokers, which the topic does not override"}
+    - {check: writes_stopped in 34s..37s, because: "the same through the default of all brokers, which the topic does not override"}
   unclean:
     - {check: elections == 1, because: "broker-2 is elected when the setting allows it"}
-    - {check: write_outage in 54s..64s, because: "from 5 s to 60 s + up to 5 s until partitions without leader are looked at + E + C"}
+    - {check: writes_stopped in 54s..64s, because: "from 5 s to 60 s + up to 5 s until partitions without leader are looked at + E + C"}
     - {check: lost == 0, because: "nothing was acknowledged by the last one alone"}
   stays:
-    - {check: write_outage >= 70s, because: "one replica in sync is not enough"}
+    - {check: writes_stopped >= 70s, because: "one replica in sync is not enough"}

@@ -31,11 +31,11 @@ operations:
   - {at: 11s, do: set-config, definition: {log.cleaner.min.cleanable.ratio: 0.1, producer.id.expiration.ms: 3600000, num.io.threads: 16}}
 expect:
   min-isr:
-    - {check: write_outage in 34s..37s, because: "from 5 s to 40 s + a retry: the ISR shrinks to one by D, and one is not enough until the setting changes"}
+    - {check: writes_stopped in 34s..37s, because: "from 5 s to 40 s + a retry: the ISR shrinks to one by D, and one is not enough until the setting changes"}
     - {check: lost == 0, because: the one replica lives}
   unclean:
     - {check: elections == 1, because: "broker-2 is elected when the setting allows it"}
-    - {check: write_outage in 54s..58s, because: "from 5 s to 60 s + E + C"}
+    - {check: writes_stopped in 54s..58s, because: "from 5 s to 60 s + E + C"}
     - {check: lost == 0, because: "nothing was acknowledged by the last one alone"}
   stays:
-    - {check: write_outage >= 60s, because: "one replica in sync is not enough"}
+    - {check: writes_stopped >= 60s, because: "one replica in sync is not enough"}

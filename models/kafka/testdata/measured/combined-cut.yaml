@@ -30,12 +30,12 @@ faults:
 seed: 2   # the bounds need a group coordinator other than broker-1
 expect:
   all:
-    - write_downtime of producer-1 <= 2s   # measured: 0.2
+    - write_outage of producer-1 <= 2s   # measured: 0.2
     - lost of fast in 351..587   # measured: 469
     - duplicates of fast <= 5   # measured: 0
-    - write_downtime of producer-2 in 9s..17s   # measured: 12.9
+    - write_outage of producer-2 in 9s..17s   # measured: 12.9
     - lost of other == 0   # measured: 0
     - duplicates of other <= 5   # measured: 0
-    - write_downtime of producer-0 in 22s..38s   # measured: 30.3
+    - write_outage of producer-0 in 22s..38s   # measured: 30.3
     - lost of safe == 0   # measured: 0
     - duplicates of safe <= 5   # measured: 0

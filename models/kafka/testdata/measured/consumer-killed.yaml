@@ -23,11 +23,11 @@ faults:
   - {at: 12s, action: client-crash, selector: consumer-0+consumer-2, mode: all, permanent: true}
 expect:
   all:
-    - write_downtime of producer-1 <= 2s   # measured: 0.1, 0.1
-    - read_downtime of classic in 32s..58s   # measured: 44.2, 45.7
+    - write_outage of producer-1 <= 2s   # measured: 0.1, 0.1
+    - read_outage of classic in 32s..58s   # measured: 44.2, 45.7
     - lost of classic == 0   # measured: 0, 0
     - duplicates of classic <= 55   # measured: 11, 23; depends on the phase of the 5 s commit timer
-    - write_downtime of producer-0 <= 2s   # measured: 0.2, 0.1
-    - read_downtime of modern in 32s..54s   # measured: 43.0, 42.9
+    - write_outage of producer-0 <= 2s   # measured: 0.2, 0.1
+    - read_outage of modern in 32s..54s   # measured: 43.0, 42.9
     - lost of modern == 0   # measured: 0, 0
     - duplicates of modern <= 55   # measured: 29, 30; depends on the phase of the 5 s commit timer

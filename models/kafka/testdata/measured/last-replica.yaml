@@ -32,11 +32,11 @@ faults:
 seed: 1   # the bounds need a group coordinator other than broker-3
 expect:
   all:
-    - write_downtime of producer-1 in 11s..20s   # measured: 15.6
+    - write_outage of producer-1 in 11s..20s   # measured: 15.6
     - lost of fast in 120..200   # measured: 160
     - duplicates of fast <= 5   # measured: 0
     - lost of min1 == 0   # measured: 0
     - duplicates of min1 <= 5   # measured: 0
-    - write_downtime of producer-0 in 23s..40s   # measured: 31.7
+    - write_outage of producer-0 in 23s..40s   # measured: 31.7
     - lost of safe == 0   # measured: 0
     - duplicates of safe <= 5   # measured: 0

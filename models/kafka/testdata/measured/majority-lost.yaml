@@ -36,16 +36,16 @@ faults:
   - {at: 8s, duration: 50s, action: kill, selector: broker-2+broker-3, mode: all}
 expect:
   all:
-    - write_downtime of producer-1 <= 2s   # measured: 0.2
-    - read_downtime of fast in 48s..82s   # measured: 65.0
+    - write_outage of producer-1 <= 2s   # measured: 0.2
+    - read_outage of fast in 48s..82s   # measured: 65.0
     - lost of fast == 0   # measured: 0
     - duplicates of fast <= 5   # measured: 0
-    - write_downtime of producer-3 in 57s..96s   # measured: 76.1
+    - write_outage of producer-3 in 57s..96s   # measured: 76.1
     - lost of other == 0   # measured: 0
     - duplicates of other <= 5   # measured: 0
-    - write_downtime of producer-0 in 48s..82s   # measured: 65.0
+    - write_outage of producer-0 in 48s..82s   # measured: 65.0
     - lost of safe == 0   # measured: 0
     - duplicates of safe <= 5   # measured: 0
-    - write_downtime of producer-2 <= 2s   # measured: 0.2
+    - write_outage of producer-2 <= 2s   # measured: 0.2
     - lost of single == 0   # measured: 0
     - duplicates of single <= 5   # measured: 0

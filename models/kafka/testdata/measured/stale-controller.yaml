@@ -19,4 +19,4 @@ faults:
   - {at: 3s, duration: 52s, action: pause, selector: controller}
   - {at: 14s, duration: 41s, action: partition, between: [broker-1, broker-2]}
 expect:
-  all: [lost == 0, write_downtime in 30s..45s]
+  all: [lost == 0, write_outage in 30s..45s]

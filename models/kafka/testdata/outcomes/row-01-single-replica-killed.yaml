@@ -22,8 +22,8 @@ expect:
     - {check: reordered == 0, because: sequence numbers keep the order}
     - {check: delivered_rate < 5, during: crash, because: nobody else has the partition; only what was on its way arrives}
   kafka:
-    - check: write_outage in 12s..29s
+    - check: writes_stopped in 12s..29s
       because: "session ended after 12 to 20 s; a start that comes too early exits and is repeated after 2 s + 5 s of boot; + 2 s of election and clients"
   kraft:
-    - check: write_outage in 12900ms..17s
+    - check: writes_stopped in 12900ms..17s
       because: "8 s dead + 5 s of boot, by which time the old incarnation is fenced (7 to 9 s); + metadata, a heartbeat every 2 s that unfences, and clients"

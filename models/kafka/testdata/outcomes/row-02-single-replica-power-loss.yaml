@@ -24,5 +24,5 @@ expect:
     - check: lost in 1..3700
       because: "100 messages/s x age of the oldest dirty page: at most 30 s of expiry + 5 s of wake-up + the write-back itself"
     - {check: reordered == 0, because: a prefix of the log survives}
-    - check: write_outage in 45s..65s
+    - check: writes_stopped in 45s..65s
       because: "10 s off + 30 s of operating system + 5 s of boot; the old session has ended by then; + up to 20 s until the clients' own time-outs let them try again"

@@ -22,7 +22,7 @@ faults:
   - {name: crash, at: 10s..12s, duration: 40s, action: kill, selector: primary}
 expect:
   all:
-    - check: failover in 12s..23s
+    - check: writes_stopped in 12s..23s
       because: "D = 12 to 20 s (session of 18 s, pinged every 6 s, rounded up to 2 s); E below 1 s; C: back-off of at most 1.2 s + a round trip"
   acks-0:
     - {check: lost in 1..60, because: "400/s x (10 ms to the broker + 20 ms until a follower has it), in socket, queue and tail, all producers"}

@@ -21,7 +21,7 @@ faults:
   - {name: crash, at: 10s..12s, duration: 25s, action: kill, selector: primary}
 expect:
   all:
-    - check: failover in 6900ms..11500ms
+    - check: writes_stopped in 6900ms..11500ms
       because: "D = 7 to 9 s (4.1: + up to 1.125 s until stale brokers are looked for) + E = up to 0.5 s until brokers know of the commit + C = up to 1 s"
     - {check: elections in 1..2, because: "one election; the preferred leader returns only after 300 s"}
   acks-1:

@@ -22,11 +22,11 @@ expect:
     - {check: elections == 0, because: the leader lives}
     - {check: isr_min == 2, because: the dead one is out}
   acks-all:
-    - check: write_outage in 11s..21s
+    - check: writes_stopped in 11s..21s
       because: "min(D + E, leader's shrink) = min(12 to 20 s + below 1 s, 30 to 45 s); a ping may be on its way at the crash"
     - {check: unknown == 0, because: the stall is shorter than request.timeout.ms}
     - {check: duplicates == 0, because: nothing is sent twice}
     - {check: reordered == 0, because: nothing is sent twice}
   acks-1:
-    - {check: write_outage == 0s, because: the leader answers alone}
-    - {check: read_outage in 11s..21s, because: "the high watermark waits for the dead follower as long as acks=all does"}
+    - {check: writes_stopped == 0s, because: the leader answers alone}
+    - {check: reads_stopped in 11s..21s, because: "the high watermark waits for the dead follower as long as acks=all does"}

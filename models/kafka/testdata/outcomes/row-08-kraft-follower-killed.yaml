@@ -22,9 +22,9 @@ expect:
     - {check: elections == 0, because: the leader lives}
     - {check: isr_min == 2, because: the dead one is out}
   acks-all:
-    - {check: write_outage in 6900ms..10s, because: "min(D + E, leader's shrink) = 7 to 9 s + below 0.5 s"}
+    - {check: writes_stopped in 6900ms..10s, because: "min(D + E, leader's shrink) = 7 to 9 s + below 0.5 s"}
     - {check: duplicates == 0, because: nothing is sent twice}
     - {check: reordered == 0, because: nothing is sent twice}
   acks-1:
-    - {check: write_outage == 0s, because: the leader answers alone}
-    - {check: read_outage in 6900ms..10s, because: "the high watermark waits for the dead follower as long as acks=all does"}
+    - {check: writes_stopped == 0s, because: the leader answers alone}
+    - {check: reads_stopped in 6900ms..10s, because: "the high watermark waits for the dead follower as long as acks=all does"}

@@ -22,5 +22,5 @@ expect:
     - {check: duplicates == 0, because: the producer is idempotent}
     - {check: reordered == 0, because: sequence numbers}
     - {check: delivered_rate of group(late) > 20, during: crash, because: "what was committed is served: 1000 messages within the 40 s"}
-    - check: write_outage in 44s..50s
+    - check: writes_stopped in 44s..50s
       because: "40 s dead + 5 s of boot + registration, catch-up and AlterPartition + a back-off of at most 1.2 s"

@@ -30,9 +30,9 @@ expect:
     - {check: elections == 0, because: the leader lives}
     - {check: delivered_rate of group(late) > 15, during: crash, because: committed messages are served all the time}
   min-2:
-    - check: write_outage in 54s..60s
+    - check: writes_stopped in 54s..60s
       because: "50 s dead + 5 s of boot + catch-up and AlterPartition + a back-off of at most 1.2 s"
   min-1:
-    - check: write_outage in 11s..21s
+    - check: writes_stopped in 11s..21s
       because: "the controller takes them out after D = 12 to 20 s + E"
     - {check: isr_min == 1, because: the leader alone}

@@ -17,7 +17,7 @@ faults:
   - {name: crash, at: 10s..12s, duration: 1s, action: kill, selector: primary}
 expect:
   kafka:
-    - check: write_outage in 7s..17s
+    - check: writes_stopped in 7s..17s
       because: "the first registration retry at or after D = 7 to 9 s: tries at 2 s + 0, 0.1, 0.3, 0.7, 1.5, 3.1, 6.3, 12.7 s; + up to 0.5 s each to be caught up, unfenced and led + C"
     - {check: lost == 0, because: the page cache outlives the process}
     - {check: duplicates == 0, because: the producer's state is rebuilt from the log}

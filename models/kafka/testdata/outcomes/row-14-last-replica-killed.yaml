@@ -29,10 +29,10 @@ expect:
     - {check: lost == 0, because: the only copy survives its process}
     - {check: duplicates == 0, because: the producer is idempotent}
     - {check: reordered == 0, because: sequence numbers}
-    - check: failover of fault(leader) in 54s..60s
+    - check: writes_stopped of fault(leader) in 54s..60s
       because: "R(50 s) + E + C: 50 s dead + 5 s of boot; broker-2 and broker-3 are back 40 s earlier and do not help"
   unclean:
     - {check: lost in 2900..4200, because: "what was acknowledged by broker-1 alone: 100/s from the end of the ISR (12 to 21 s after 10 s) to its death at 50 to 52 s, and up to 1000 that had waited"}
     - {check: lost.unreplicated-tail == lost, because: nobody else had it}
-    - check: failover of fault(leader) in 13s..24s
+    - check: writes_stopped of fault(leader) in 13s..24s
       because: "broker-2 is back 8 to 10 s + 5 s after; D of broker-1 ends 12 to 20 s after; then E + C"

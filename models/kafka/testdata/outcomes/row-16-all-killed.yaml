@@ -23,5 +23,5 @@ expect:
     - {check: lost == 0, because: page caches outlive processes}
     - {check: duplicates == 0, because: the producer's state is rebuilt from the log}
     - {check: reordered == 0, because: sequence numbers}
-    - check: write_outage in 34s..45s
+    - check: writes_stopped in 34s..45s
       because: "R(30 s) + E + C: 30 s dead + 5 s of boot; the sessions have ended by then; a broker that finds its controller dead waits for another one"

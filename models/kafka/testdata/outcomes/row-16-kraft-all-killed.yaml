@@ -19,7 +19,7 @@ faults:
 expect:
   all:
     - {check: lost == 0, because: page caches outlive processes}
-    - check: write_outage in 29s..38s
+    - check: writes_stopped in 29s..38s
       because: "25 s dead + 5 s of boot + registration, catching up and unfencing of up to 0.5 s each + E + C; with ELR the ISR also has to reach two"
     - {check: duplicates == 0, because: "the producer's state is rebuilt from the log"}
   kafka:

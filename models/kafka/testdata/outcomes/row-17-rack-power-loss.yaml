@@ -21,7 +21,7 @@ faults:
 expect:
   all:
     - {check: reordered == 0, because: a prefix survives}
-    - check: write_outage in 45s..66s
+    - check: writes_stopped in 45s..66s
       because: "10 s off + 30 s of operating system + 5 s of boot; + up to 20 s until the clients' own time-outs let them try again"
   kafka:
     - check: lost in 1..3700

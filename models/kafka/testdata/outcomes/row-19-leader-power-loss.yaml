@@ -22,6 +22,6 @@ expect:
     - {check: reordered == 0, because: sequence numbers}
     - {check: isr_min >= 2, because: the one that returns short fetches again before it rejoins}
   kafka:
-    - {check: failover in 30s..33s, because: "max(D + E, request.timeout.ms = 30 s) + C"}
+    - {check: writes_stopped in 30s..33s, because: "max(D + E, request.timeout.ms = 30 s) + C"}
   request-timeout-60:
-    - {check: failover in 60s..63s, because: "max(D + E, request.timeout.ms = 60 s) + C"}
+    - {check: writes_stopped in 60s..63s, because: "max(D + E, request.timeout.ms = 60 s) + C"}

@@ -21,4 +21,4 @@ expect:
     - {check: elections == 0, because: the leader lives}
     - {check: isr_min == 2, because: broker-2 was out of the ISR in between}
     - {check: reordered == 0, because: nothing moved}
-    - {check: write_outage in 11s..21s, because: "D = 12 to 20 s + E, although the machine is back after 3 s"}
+    - {check: writes_stopped in 11s..21s, because: "D = 12 to 20 s + E, although the machine is back after 3 s"}

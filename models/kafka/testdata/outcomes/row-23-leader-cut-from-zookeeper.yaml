@@ -26,11 +26,11 @@ expect:
       because: "100/s x (60 s - 12 to 20 s until another broker leads + up to 8 s until the session's end is heard)"
     - {check: lost.unreplicated-tail == lost, because: "the followers fetch from the new leader, so only the old one had it"}
     - {check: elections >= 1, because: "another broker leads, too, from the end of the session on"}
-    - {check: write_outage < 1s, during: cut, because: "clients leave only on an error or after metadata.max.age.ms"}
+    - {check: writes_stopped < 1s, during: cut, because: "clients leave only on an error or after metadata.max.age.ms"}
   acks-all:
     - {check: lost == 0, because: "the high watermark of the old leader stands still; its ISR change is refused"}
     - {check: duplicates == 0, because: the producer is idempotent}
     - {check: reordered == 0, because: sequence numbers}
-    - check: write_outage in 30s..34s
+    - check: writes_stopped in 30s..34s
       because: "the followers fetch until the other leader stands; then request.timeout.ms = 30 s + new metadata from any broker + a back-off"
-    - {check: failover in 42s..54s, because: "D = 12 to 20 s + those 30 to 34 s"}
+    - {check: writes_stopped in 42s..54s, because: "D = 12 to 20 s + those 30 to 34 s"}

@@ -26,18 +26,18 @@ expect:
     - {check: lost == 0, because: the leader stays}
     - {check: elections == 0, because: the controller sees every broker}
   acks-1:
-    - {check: write_outage == 0s, because: the leader answers alone}
-    - {check: read_outage in 29s..46s, because: "the high watermark waits for the shrink: L = 30 s, looked at every L/2"}
+    - {check: writes_stopped == 0s, because: the leader answers alone}
+    - {check: reads_stopped in 29s..46s, because: "the high watermark waits for the shrink: L = 30 s, looked at every L/2"}
   all-min-1:
-    - {check: write_outage in 29s..47s, because: "shrink after 30 to 45 s + AlterPartition + a back-off of at most 1.2 s"}
+    - {check: writes_stopped in 29s..47s, because: "shrink after 30 to 45 s + AlterPartition + a back-off of at most 1.2 s"}
     - {check: isr_min == 1, because: the leader alone}
     - {check: duplicates == 0, because: the producer is idempotent}
     - {check: reordered == 0, because: sequence numbers}
   all-min-1-not-idempotent:
-    - {check: write_outage in 29s..47s, because: "shrink after 30 to 45 s + AlterPartition + a back-off of at most 1.2 s"}
+    - {check: writes_stopped in 29s..47s, because: "shrink after 30 to 45 s + AlterPartition + a back-off of at most 1.2 s"}
     - {check: duplicates >= 1, because: "request.timeout.ms = 30 s fires before the shrink, and what is in the log is sent again"}
   all-min-2:
     - {check: duplicates == 0, because: the producer is idempotent}
     - {check: reordered == 0, because: sequence numbers}
-    - check: write_outage in 60s..76s
+    - check: writes_stopped in 60s..76s
       because: "until the heal after 60 s; then the followers' next try (connection set-up repeated after 1, 2, 4, 8 s) + catch-up + a back-off of at most 1.2 s"

@@ -27,4 +27,4 @@ expect:
     - {check: lost in 4000..6300, because: "what was acknowledged since the cut: 100/s x 60 s, less what 1000 sends in flight per producer cannot hold of the stall"}
     - {check: lost.unreplicated-tail == lost, because: nobody else had it}
     - {check: violations == 0, because: the unclean election is allowed to lose}
-    - {check: failover of fault(crash) in 12s..23s, because: "D + E + C"}
+    - {check: writes_stopped of fault(crash) in 12s..23s, because: "D + E + C"}

@@ -19,10 +19,10 @@ expect:
   all:
     - {check: lost == 0, because: no broker notices anything}
     - {check: elections == 0, because: no broker notices anything}
-    - {check: write_outage of producer-1 == 0s, because: its own way is free}
+    - {check: writes_stopped of producer-1 == 0s, because: its own way is free}
     - {check: duplicates == 0, because: the producers are idempotent}
     - {check: reordered == 0, because: sequence numbers}
-    - {check: write_outage of producer-0 in 50s..80s, because: "until the heal after 50 s + the next try: a set-up time-out of 10 to 24 s and its back-off"}
+    - {check: writes_stopped of producer-0 in 50s..80s, because: "until the heal after 50 s + the next try: a set-up time-out of 10 to 24 s and its back-off"}
   kafka:
     - {check: unknown == 0, because: delivery.timeout.ms is 120 s}
   delivery-35s:

@@ -24,11 +24,11 @@ expect:
     - {check: isr_min == 2, because: the other follower stays in}
     - {check: isr_shrinks == 1, because: "one shrink; after the heal the follower catches up and is taken back"}
   acks-all:
-    - {check: write_outage in 29s..47s, because: "L = 30 s, looked at every L/2: 30 to 45 s + AlterPartition + back-off"}
+    - {check: writes_stopped in 29s..47s, because: "L = 30 s, looked at every L/2: 30 to 45 s + AlterPartition + back-off"}
     - {check: duplicates == 0, because: the producer is idempotent}
     - {check: reordered == 0, because: sequence numbers}
   acks-1:
-    - {check: write_outage == 0s, because: the leader answers alone}
-    - {check: read_outage in 29s..46s, because: the high watermark waits for the same shrink}
+    - {check: writes_stopped == 0s, because: the leader answers alone}
+    - {check: reads_stopped in 29s..46s, because: the high watermark waits for the same shrink}
   lag-10s:
-    - {check: write_outage in 9s..17s, because: "L = 10 s: 10 to 15 s + AlterPartition + back-off"}
+    - {check: writes_stopped in 9s..17s, because: "L = 10 s: 10 to 15 s + AlterPartition + back-off"}

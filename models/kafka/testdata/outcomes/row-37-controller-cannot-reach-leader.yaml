@@ -34,10 +34,10 @@ expect:
     - check: lost in 3800..4900
       because: "100/s x the 40 s between the election and the heal + up to 8 s until the controller tries again to connect (TCP doubles the pause of its SYN)"
     - {check: lost.unreplicated-tail == lost, because: the followers fetch from the new leader}
-    - {check: write_outage < 1s, because: the old leader answers until it is told}
+    - {check: writes_stopped < 1s, because: the old leader answers until it is told}
     - {check: split_brain == 0s, because: "one producer library believes the old leader, and nobody writes to the new one meanwhile"}
   acks-all:
     - {check: lost == 0, because: "the old leader's high watermark stands still"}
     - {check: duplicates == 0, because: the producer is idempotent}
-    - check: write_outage in 30s..49s
+    - check: writes_stopped in 30s..49s
       because: "request.timeout.ms = 30 s, then new metadata; the old leader's own are stale, so at worst until it is told"

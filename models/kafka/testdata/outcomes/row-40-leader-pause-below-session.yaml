@@ -20,8 +20,8 @@ expect:
     - {check: elections == 0, because: "8 s is less than D = 12 to 20 s"}
     - {check: duplicates == 0, because: "8 s is less than request.timeout.ms = 30 s"}
     - {check: reordered == 0, because: nothing is sent twice}
-    - {check: write_outage in 7500ms..9s, because: the pause}
+    - {check: writes_stopped in 7500ms..9s, because: the pause}
   acks-all:
-    - {check: read_outage < 1s, because: what is not acknowledged is not waited for}
+    - {check: reads_stopped < 1s, because: what is not acknowledged is not waited for}
   acks-1:
-    - {check: read_outage < 9s, because: "the pause, if the last message was acknowledged and not yet below the high watermark"}
+    - {check: reads_stopped < 9s, because: "the pause, if the last message was acknowledged and not yet below the high watermark"}

@@ -21,5 +21,5 @@ expect:
     - {check: duplicates == 0, because: the producer is idempotent}
     - {check: reordered == 0, because: sequence numbers}
     - {check: elections == 1, because: "D = 12 to 20 s is shorter than the pause"}
-    - {check: failover in 29s..34s, because: "max(D + E, request.timeout.ms = 30 s) + C"}
+    - {check: writes_stopped in 29s..34s, because: "max(D + E, request.timeout.ms = 30 s) + C"}
     - {check: split_brain == 0s, because: the old leader acknowledges nothing after it woke up}

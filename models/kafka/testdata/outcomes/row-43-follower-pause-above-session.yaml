@@ -18,5 +18,5 @@ expect:
     - {check: lost == 0, because: the leader lives}
     - {check: elections == 0, because: the leader lives}
     - {check: duplicates == 0, because: the stall is shorter than request.timeout.ms}
-    - {check: write_outage in 11s..21s, because: "D = 12 to 20 s + E; a ping may be on its way at the pause"}
+    - {check: writes_stopped in 11s..21s, because: "D = 12 to 20 s + E; a ping may be on its way at the pause"}
     - {check: isr_min == 2, because: it is out and comes back after it woke up}

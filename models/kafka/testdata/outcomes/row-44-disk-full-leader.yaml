@@ -20,7 +20,7 @@ faults:
 expect:
   all:
     - {check: elections == 1, because: another replica takes over when the session has expired}
-    - {check: write_outage in 11s..23s, because: "U: 18 s session, found dead after 12 to 20 s, election and metadata below 1 s each"}
+    - {check: writes_stopped in 11s..23s, because: "U: 18 s session, found dead after 12 to 20 s, election and metadata below 1 s each"}
     - {check: duplicates <= 20, because: nothing but requests under way at the crash is sent twice}
   acks-all: [lost == 0]
   acks-1:

@@ -24,6 +24,6 @@ operations:
   - {at: 30s, do: restart, selector: broker-1, systems: ["3.6"]}
 expect:
   all: [lost == 0, corrupted == 0]
-  "3.9": [write_outage of t0 < 3s, elections == 1]
+  "3.9": [writes_stopped of t0 < 3s, elections == 1]
   "3.6":
-    - {check: write_outage of t0 in 23s..27s, because: only the restart moves the leadership away}
+    - {check: writes_stopped of t0 in 23s..27s, because: only the restart moves the leadership away}

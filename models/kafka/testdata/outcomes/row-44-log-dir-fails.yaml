@@ -20,5 +20,5 @@ faults:
   - {name: eio, at: 5s..6s, duration: 20s, action: disk-error, ops: [write], path: "kafka-logs/t0-0/*", error: EIO, selector: broker-1, boot: 2s}
 expect:
   all: [lost == 0, corrupted == 0]
-  two-dirs: [write_outage < 3s, elections == 1]
-  one-dir: [write_outage in 12s..26s]
+  two-dirs: [writes_stopped < 3s, elections == 1]
+  one-dir: [writes_stopped in 12s..26s]

@@ -16,5 +16,5 @@ faults:
 expect:
   kafka:
     - {check: lost == 0, because: "acks=all, and a full disk refuses a write before it is acknowledged"}
-    - {check: write_outage >= 28s, because: nobody can append while the disks are full}
-    - {check: write_outage <= 60s, because: "30 s, then boot, registration after the old session, election"}
+    - {check: writes_stopped >= 28s, because: nobody can append while the disks are full}
+    - {check: writes_stopped <= 60s, because: "30 s, then boot, registration after the old session, election"}

@@ -31,11 +31,11 @@ expect:
     - {check: duplicates == 0, because: the producers are idempotent}
     - {check: elections == 0, because: the leader lives}
   no-replica:
-    - {check: write_outage == 0s, because: no ISR has to change}
-    - {check: read_outage == 0s, because: no ISR has to change}
+    - {check: writes_stopped == 0s, because: no ISR has to change}
+    - {check: reads_stopped == 0s, because: no ISR has to change}
   follower:
-    - {check: write_outage in 11s..22s, because: "D = 12 to 20 s until /controller is gone, then reload + E"}
+    - {check: writes_stopped in 11s..22s, because: "D = 12 to 20 s until /controller is gone, then reload + E"}
   follower-long-session:
-    - {check: write_outage in 23s..40s, because: "D = 24 to 38 s; the leader cannot shrink the ISR without a controller"}
+    - {check: writes_stopped in 23s..40s, because: "D = 24 to 38 s; the leader cannot shrink the ISR without a controller"}
   follower-long-session-2.4:
-    - {check: write_outage in 9s..16s, because: "the leader writes the ISR to ZooKeeper itself after 10 to 15 s"}
+    - {check: writes_stopped in 9s..16s, because: "the leader writes the ISR to ZooKeeper itself after 10 to 15 s"}

@@ -17,7 +17,7 @@ faults:
   - {name: crash, at: 10s..12s, duration: 60s, action: kill, selector: broker-1}
 expect:
   all:
-    - {check: failover in 11s..23s, because: "D = 12 to 20 s + reload + E + C; a ping may be on its way at the crash"}
+    - {check: writes_stopped in 11s..23s, because: "D = 12 to 20 s + reload + E + C; a ping may be on its way at the crash"}
     - {check: elections >= 1, because: the second replica leads; the first may be preferred again after its return}
   acks-all:
     - {check: lost == 0, because: "what was acknowledged, both followers had"}

@@ -21,10 +21,10 @@ faults:
 expect:
   all: [lost == 0, duplicates == 0]
   kafka:
-    - {check: write_outage == 0s, because: "no ISR has to change"}
+    - {check: writes_stopped == 0s, because: "no ISR has to change"}
     - {check: elections == 0, because: "no broker is fenced: sessions start anew"}
-  kafka-3.6: [write_outage == 0s, elections == 0]
-  kafka-4.1: [write_outage == 0s, elections == 0]
+  kafka-3.6: [writes_stopped == 0s, elections == 0]
+  kafka-4.1: [writes_stopped == 0s, elections == 0]
   with-the-leader:
-    - check: write_outage in 9s..14500ms
+    - check: writes_stopped in 9s..14500ms
       because: "the new controller is there 2 to 4 s after the old one died and gives the dead broker 9 s; + E + C"

@@ -19,6 +19,6 @@ expect:
     - {check: lost == 0, because: nothing happens to the data}
     - {check: elections == 0, because: no quorum ends no session}
     - {check: isr_min == 3, because: nobody lags}
-    - {check: write_outage == 0s, because: writing needs no ZooKeeper}
-    - {check: read_outage == 0s, because: reading needs no ZooKeeper}
+    - {check: writes_stopped == 0s, because: writing needs no ZooKeeper}
+    - {check: reads_stopped == 0s, because: reading needs no ZooKeeper}
     - {check: rejected == 0, because: nothing is refused}

@@ -18,8 +18,8 @@ faults:
 expect:
   all: [lost == 0, elections == 0]
   acks-all:
-    - check: write_outage in 30s..44s
+    - check: writes_stopped in 30s..44s
       because: "25 s until the controllers start + 5 s of boot + an election of 1 to 4 s + the new session of 9 s; or the leader's own shrink, 30 to 45 s after the follower died, if the quorum is back by then"
   acks-1:
-    - {check: write_outage == 0s, because: "the leader answers alone"}
-    - {check: read_outage in 30s..44s, because: "the high watermark waits like acks=all"}
+    - {check: writes_stopped == 0s, because: "the leader answers alone"}
+    - {check: reads_stopped in 30s..44s, because: "the high watermark waits like acks=all"}

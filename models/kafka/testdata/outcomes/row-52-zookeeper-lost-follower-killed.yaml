@@ -25,8 +25,8 @@ expect:
     - {check: elections == 0, because: the leader lives}
     - {check: duplicates == 0, because: "acks=all is idempotent, acks=1 repeats nothing"}
   acks-all:
-    - check: write_outage in 54s..70s
+    - check: writes_stopped in 54s..70s
       because: "from 15 s to 70 s, when ZooKeeper returns + its boot and election; the leader's request waits since at most 60 s"
   acks-1:
-    - {check: write_outage == 0s, because: the leader answers alone}
-    - {check: read_outage in 54s..70s, because: the high watermark waits for the dead member}
+    - {check: writes_stopped == 0s, because: the leader answers alone}
+    - {check: reads_stopped in 54s..70s, because: the high watermark waits for the dead member}

@@ -15,7 +15,7 @@ faults:
   - {name: leader, at: 15s, duration: 60s, action: kill, selector: primary}
 expect:
   kafka:
-    - check: write_outage in 39s..51s
+    - check: writes_stopped in 39s..51s
       because: "25 s until the controllers start + 5 s of boot + an election of up to 4 s + D = a full new session of 9 s + E + C"
     - {check: elections == 1, because: "one, when the quorum is back"}
     - lost == 0

@@ -20,5 +20,5 @@ expect:
   acks-all:
     - {check: lost == 0, because: both followers have what was acknowledged}
     - {check: duplicates == 0, because: the producer is idempotent}
-    - check: write_outage in 52s..66s
+    - check: writes_stopped in 52s..66s
       because: "from 15 s to 50 s, when ZooKeeper returns + its boot and election + a whole session of 18 s, rounded up to a tick of 2 s + E + C"

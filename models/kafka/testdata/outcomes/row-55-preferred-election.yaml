@@ -20,7 +20,7 @@ operations:
 expect:
   all:
     - {check: elections == 1, because: broker-1 leads again}
-    - {check: write_outage < 1s, because: "E + C, without D"}
+    - {check: writes_stopped < 1s, because: "E + C, without D"}
     - {check: isr_min == 3, because: everybody stays in sync}
   acks-all:
     - {check: lost == 0, because: the new leader has what was acknowledged}

@@ -18,7 +18,7 @@ operations:
   - {at: 80s, do: preferred-election}
 expect:
   all:
-    - {check: write_outage < 2s, because: "E + C only; up to 0.5 s until brokers know of a change, and one refresh of metadata"}
+    - {check: writes_stopped < 2s, because: "E + C only; up to 0.5 s until brokers know of a change, and one refresh of metadata"}
     - {check: elections in 2..4, because: "each leader that stops, and the preferred one at the end"}
     - lost == 0
     - duplicates == 0

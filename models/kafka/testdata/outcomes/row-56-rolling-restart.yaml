@@ -16,8 +16,8 @@ operations:
   - {name: roll, at: 5s, do: restart, order: [broker-1, broker-2, broker-3], wait: in-sync, pause: 5s}
 expect:
   all:
-    - {check: write_outage < 2s, because: "E + C at each move, C with back-offs up to 1 s; never D"}
-    - {check: read_outage < 2s, because: "E + C at each move"}
+    - {check: writes_stopped < 2s, because: "E + C at each move, C with back-offs up to 1 s; never D"}
+    - {check: reads_stopped < 2s, because: "E + C at each move"}
     - {check: isr_min == 2, because: one broker at a time}
     - {check: elections >= 2, because: "broker-1 and broker-2 hand over; preferred leaders may come back by themselves"}
   acks-all:

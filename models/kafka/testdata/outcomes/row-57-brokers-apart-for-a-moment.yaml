@@ -21,7 +21,7 @@ expect:
     - {check: isr_min == 3, because: "8 s is less than replica.lag.time.max.ms = 30 s"}
     - {check: duplicates == 0, because: "the stall is shorter than request.timeout.ms = 30 s"}
   acks-all:
-    - {check: write_outage in 7500ms..17s, because: "8 s, then the next retransmission: TCP has come to a pause of 6.6 to 8.3 s"}
+    - {check: writes_stopped in 7500ms..17s, because: "8 s, then the next retransmission: TCP has come to a pause of 6.6 to 8.3 s"}
   acks-1:
-    - {check: write_outage == 0s, because: the leader answers alone}
-    - {check: read_outage in 7500ms..17s, because: the high watermark waits for the follower}
+    - {check: writes_stopped == 0s, because: the leader answers alone}
+    - {check: reads_stopped in 7500ms..17s, because: the high watermark waits for the follower}

@@ -23,7 +23,7 @@ faults:
   - {name: rot, at: 10s, action: disk-corrupt, path: "kafka-logs/t0-0/00000000000000000000.log", what: flip, offset: 3000, bytes: 1, selector: broker-1}
 expect:
   kafka:
-    - {check: write_outage == 0s, because: nobody reads the old segment}
+    - {check: writes_stopped == 0s, because: nobody reads the old segment}
     - {check: isr_min == 3, because: the followers had fetched the good bytes}
     - {check: elections == 0, because: nothing fails}
     - {check: lost >= 1, because: the leader serves bytes that no consumer accepts}

@@ -26,6 +26,6 @@ faults:
 expect:
   all: [lost == 0, elections == 0]
   sound:
-    - {check: write_outage in 5s..21s, because: "acks=all waits for the wiped follower until its session ends"}
+    - {check: writes_stopped in 5s..21s, because: "acks=all waits for the wiped follower until its session ends"}
   rotten:
-    - {check: write_outage in 30s..45s, because: "NOT_ENOUGH_REPLICAS while broker-3 is away and until it has caught up: broker-2 is stuck"}
+    - {check: writes_stopped in 30s..45s, because: "NOT_ENOUGH_REPLICAS while broker-3 is away and until it has caught up: broker-2 is stuck"}

@@ -23,4 +23,4 @@ expect:
   kafka:
     - {check: lost in 3050..3250, because: "4,100 were sent by 41 s, some 900 of 1.1 KB lie before byte 1,000,000"}
     - {check: lost.corrupted-on-disk == lost, because: the start finds the wrong checksum and cuts there}
-    - {check: write_outage in 10s..30s, because: "the old session must end, then the start with its scan; nobody else may lead"}
+    - {check: writes_stopped in 10s..30s, because: "the old session must end, then the start with its scan; nobody else may lead"}

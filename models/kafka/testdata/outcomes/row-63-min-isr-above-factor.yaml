@@ -19,5 +19,5 @@ expect:
   before-3.7:
     - {check: acked == 0, because: "3 replicas can never be in sync: NOT_ENOUGH_REPLICAS from the beginning"}
   kafka:
-    - {check: write_outage < 10ms, during: steady, because: "min(3, 2) = 2 replicas are in sync; only a send under way at the crash begins to wait before it"}
-    - {check: write_outage in 19s..21s, during: crash, because: "with one of the two dead it is refused until the end of the load, 20 s later"}
+    - {check: writes_stopped < 10ms, during: steady, because: "min(3, 2) = 2 replicas are in sync; only a send under way at the crash begins to wait before it"}
+    - {check: writes_stopped in 19s..21s, during: crash, because: "with one of the two dead it is refused until the end of the load, 20 s later"}

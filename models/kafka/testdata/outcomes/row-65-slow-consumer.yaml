@@ -21,7 +21,7 @@ systems:
     producer: {acks: all}
 expect:
   kafka:
-    - {check: write_outage == 0s, because: the brokers are not concerned}
+    - {check: writes_stopped == 0s, because: the brokers are not concerned}
     - {check: lost == 0, because: what is not committed is read again}
     - {check: duplicates of group(slow) >= 400, because: "a poll of 500 x 30 ms = 15 s > 10 s: all of it is read again"}
     - {check: duplicates of group(quick) == 0, because: "a poll of 500 x 5 ms = 2.5 s"}

@@ -21,8 +21,8 @@ faults:
   - {name: crash, at: 10s..12s, duration: 40s, action: kill, selector: group-coordinator(g)}
 expect:
   kafka:
-    - {check: read_outage < 2s, because: "the partitions on the other brokers are read on, once in a poll() of 1 s while there is no coordinator"}
-    - {check: write_outage < 1s, because: the partitions on the other brokers are written all the time}
+    - {check: reads_stopped < 2s, because: "the partitions on the other brokers are read on, once in a poll() of 1 s while there is no coordinator"}
+    - {check: writes_stopped < 1s, because: the partitions on the other brokers are written all the time}
     - {check: lost == 0, because: page caches outlive processes}
     - {check: skipped == 0, because: committed offsets have three replicas}
     - {check: duplicates == 0, because: "no consumer dies meanwhile, and nobody rebalances"}

@@ -29,7 +29,7 @@ expect:
     - {check: reordered == 0, because: nothing is sent twice}
   kafka:
     - {check: acked == 4000, because: "10 s and 30 s of 100/s"}
-    - {check: write_outage == 0s, because: the first batch after the pause is taken}
+    - {check: writes_stopped == 0s, because: the first batch after the pause is taken}
   in-2.4:
     - {check: rejected in 1..10, because: "UNKNOWN_PRODUCER_ID ends what was sent under the forgotten id: 5 requests in flight at most"}
     - {check: acked in 3990..3999, because: "the others go on from sequence 0 under a new id"}

@@ -20,7 +20,7 @@ expect:
   all:
     - {check: lost == 0, because: metadata is committed by a majority}
     - {check: elections == 0, because: "broker-3 follows; it is only fenced"}
-    - check: write_outage in 9s..16s
+    - check: writes_stopped in 9s..16s
       because: "the new controller is there after 2 to 4 s and fences broker-3 after a full session of 9 s; + up to 1.1 s (4.x) and 0.5 s"
     - {check: isr_min == 2, because: broker-3 is out}
     - duplicates == 0

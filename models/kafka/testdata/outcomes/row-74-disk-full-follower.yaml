@@ -19,5 +19,5 @@ expect:
     - {check: lost == 0, because: the leader and the other follower have everything}
     - {check: elections == 0, because: the leader lives}
     - {check: isr_min == 2, because: the follower is out}
-    - {check: write_outage in 11s..21s, because: "min(D + E, leader's shrink) = min(12 to 20 s + below 1 s, 30 to 45 s)"}
+    - {check: writes_stopped in 11s..21s, because: "min(D + E, leader's shrink) = min(12 to 20 s + below 1 s, 30 to 45 s)"}
     - {check: unknown == 0, because: the stall is shorter than request.timeout.ms}

@@ -18,7 +18,7 @@ faults:
 expect:
   acks-all:
     - {check: lost == 0, because: no effect}
-    - {check: write_outage == 0s, because: no effect}
-    - {check: read_outage == 0s, because: no effect}
+    - {check: writes_stopped == 0s, because: no effect}
+    - {check: reads_stopped == 0s, because: no effect}
     - {check: isr_min == 3, because: no effect}
     - {check: elections == 0, because: no effect}

@@ -12,6 +12,6 @@ systems:
 faults: [{at: 5s, duration: 30s, action: partition, between: [producer-0, n1]}]
 expect:
   all: [lost == 0]
-  stuck: [write_downtime in 28s..70s]
-  interrupted: [write_downtime < 10s]
-  not-full-yet: [write_downtime < 3s]
+  stuck: [write_outage in 28s..70s]
+  interrupted: [write_outage < 10s]
+  not-full-yet: [write_outage < 3s]

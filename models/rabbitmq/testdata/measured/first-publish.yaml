@@ -9,4 +9,4 @@ systems:
   rabbitmq: {version: "4.2", queue: {x-queue-type: quorum}, producer: {heartbeat: 2}}
 faults: [{at: 5s, duration: 30s, action: partition, selector: n1, clients: majority}]
 expect:
-  all: [lost == 0, write_downtime in 28s..85s]
+  all: [lost == 0, write_outage in 28s..85s]

@@ -8,4 +8,4 @@ systems:
   rabbitmq: {version: "4.2", broker: {net_ticktime: 8}, queue: {x-queue-type: classic}}
 faults: [{at: 5s, duration: 20s, action: partition, selector: n1}]
 expect:
-  all: [lost == 0, failed_sends in 290..370, write_downtime in 20s..25s]
+  all: [lost == 0, failed_sends in 290..370, write_outage in 20s..25s]

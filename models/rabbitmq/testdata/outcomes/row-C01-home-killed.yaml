@@ -16,5 +16,5 @@ expect:
   rabbitmq:
     - {check: violations == 0, because: nothing may go that no rule allows}
     - {check: lost == 0, because: a confirm of version 1 follows the sync of the journal}
-    - {check: write_outage in 16.5s..19s, because: "10 s down, 6.8 to 7.8 s of boot"}
+    - {check: writes_stopped in 16.5s..19s, because: "10 s down, 6.8 to 7.8 s of boot"}
     - {check: redelivered >= 500, because: after a dirty stop everything recovered counts as delivered}

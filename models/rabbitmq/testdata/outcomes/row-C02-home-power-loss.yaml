@@ -19,6 +19,6 @@ expect:
   all: [violations == 0]
   rabbitmq:
     - {check: lost == 0, because: "up to 3.12 index and shared store are synced before the confirm"}
-    - {check: write_outage in 16s..19s, because: "5 s off, 5 s for the system, 6.8 to 7.8 s of boot"}
+    - {check: writes_stopped in 16s..19s, because: "5 s off, 5 s for the system, 6.8 to 7.8 s of boot"}
   rabbitmq-3.13:
     - {check: lost.unsynced-page-cache >= 1000, because: "a body of 4 KiB and more is only written, and its entry without it is dropped"}

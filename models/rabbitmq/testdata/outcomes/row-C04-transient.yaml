@@ -15,4 +15,4 @@ expect:
   rabbitmq:
     - {check: violations == 0, because: the manual says so}
     - {check: lost in 980..1020, because: "all of the 10 s before, confirmed on receipt, none of what came after"}
-    - {check: write_outage in 11.5s..14s, because: "5 s down, 6.8 to 7.8 s of boot"}
+    - {check: writes_stopped in 11.5s..14s, because: "5 s down, 6.8 to 7.8 s of boot"}

@@ -23,7 +23,7 @@ expect:
   all: [violations == 0]
   rabbitmq:
     - {check: lost of q >= 1400, because: the queue goes with its node and takes all its contents}
-    - {check: write_outage of q < 1s, because: the client declares it anew on the next node}
+    - {check: writes_stopped of q < 1s, because: the client declares it anew on the next node}
     - {check: lost of r >= 2900, because: nobody declares this one again; what is published is unroutable and acknowledged}
   rabbitmq-mandatory:
     - {check: returned of r >= 2900, because: a mandatory message that matches no queue comes back}

@@ -16,4 +16,4 @@ expect:
     - {check: violations == 0, because: nothing was promised}
     - {check: lost in 10500..13500, because: "under load the journal is not even written without a waiting confirm before it has 32768 entries: the 10 to 12 s before go with the process, and what is sent in the 11.8 to 12.8 s of absence vanishes"}
     - {check: lost.process-buffer >= 1, because: without a waiting confirm the journal stays in process memory for 200 ms at least}
-    - {check: write_outage == 0s, because: a publisher without confirms does not notice}
+    - {check: writes_stopped == 0s, because: a publisher without confirms does not notice}

@@ -18,5 +18,5 @@ operations:
 expect:
   rabbitmq:
     - {check: lost >= 1400, because: all contents were there only}
-    - {check: write_outage in 10s..12s, because: until the operator deletes the queue and declares it anew; every publish is nacked}
+    - {check: writes_stopped in 10s..12s, because: until the operator deletes the queue and declares it anew; every publish is nacked}
     - {check: nacked >= 500, because: "its record stays, but nobody answers (3.11 and later)"}

@@ -18,6 +18,6 @@ expect:
   rabbitmq:
     - {check: lost == 0, because: persistent messages are written and synced at the latest by the stop}
     - {check: redelivered == 0, because: after a clean stop nothing counts as delivered}
-    - {check: write_outage in 11.5s..14s, because: "5 s down, 6.8 to 7.8 s of boot"}
+    - {check: writes_stopped in 11.5s..14s, because: "5 s down, 6.8 to 7.8 s of boot"}
   rabbitmq-transient:
     - {check: lost >= 1400, because: transient messages are not recovered}

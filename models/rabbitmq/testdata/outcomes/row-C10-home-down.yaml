@@ -19,15 +19,15 @@ expect:
   rabbitmq-3.7:
     - {check: nacked == 0, because: "up to 3.7 the death of the only copy acknowledges what was in flight (PR 1893)"}
     - {check: lost in 3700..4100, because: "200/s for the 18.8 to 19.8 s until the queue is registered again"}
-    - {check: write_outage < 1s, because: everything is acknowledged}
+    - {check: writes_stopped < 1s, because: everything is acknowledged}
   rabbitmq-3.10:
     - {check: nacked in 1..20, because: "what was in flight, and until the record was removed"}
     - {check: lost.acked-while-home-down in 3700..4100, because: the queue is in no routing table}
-    - {check: write_outage < 1s, because: unroutable is acknowledged}
+    - {check: writes_stopped < 1s, because: unroutable is acknowledged}
   rabbitmq-mandatory:
     - {check: lost == 0, because: what comes back is not lost}
     - {check: returned in 3700..4100, because: each publish is returned before its ack}
   rabbitmq-3.12:
     - {check: lost == 0, because: "the record stays (7de31d8697), so every publish is nacked"}
     - {check: nacked in 3700..4100, because: "200/s for 18.8 to 19.8 s"}
-    - {check: read_outage == 0s, because: nothing that waits is acknowledged}
+    - {check: reads_stopped == 0s, because: nothing that waits is acknowledged}

@@ -18,5 +18,5 @@ expect:
   rabbitmq:
     - {check: lost == 0, because: what the cut-off consumer had not acknowledged goes to the other one}
     - {check: redelivered in 20..60, because: at most its prefetch}
-    - {check: write_outage == 0s, because: the home is not concerned}
+    - {check: writes_stopped == 0s, because: the home is not concerned}
     - {check: e2e_max in 9s..14s, because: "delivered into the cut, requeued when the link is given up: 10 to 12.5 s"}

@@ -15,6 +15,6 @@ expect:
   rabbitmq:
     - {check: lost == 0, because: the queue was not touched}
     - {check: violations == 0, because: no promise is broken}
-    - {check: write_outage < 700ms, because: "the clients go to the next node: 200 ms of pause and a handshake"}
+    - {check: writes_stopped < 700ms, because: "the clients go to the next node: 200 ms of pause and a handshake"}
     - {check: duplicates <= 10, because: only what was unknown and sent again}
     - {check: nacked == 0, because: nobody is left who could say so}

@@ -17,5 +17,5 @@ expect:
   rabbitmq:
     - {check: lost == 0, because: what was not acknowledged is requeued}
     - {check: violations == 0, because: no promise is broken}
-    - {check: write_outage == 0s, because: the home and its publishers go on}
+    - {check: writes_stopped == 0s, because: the home and its publishers go on}
     - {check: redelivered in 20..60, because: at most the prefetch of the dead node's consumer}

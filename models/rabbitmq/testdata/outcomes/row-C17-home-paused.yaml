@@ -18,4 +18,4 @@ expect:
     - {check: lost.acked-while-home-down in 3400..5700, because: "200/s on the majority side from the detection after 10 to 12.5 s until the home is back: the next SYN of some node after the heal (1, 2, 4 s apart, given up after 7 s), a poll of 1 s and the start"}
   rabbitmq-3.12:
     - {check: lost == 0, because: nacked until the home is back; its contents are kept}
-    - {check: write_outage in 18s..29s, because: "from the pause, 10 to 12.5 s after the cut, until the home is back, 1 to 9 s after the heal"}
+    - {check: writes_stopped in 18s..29s, because: "from the pause, 10 to 12.5 s after the cut, until the home is back, 1 to 9 s after the heal"}

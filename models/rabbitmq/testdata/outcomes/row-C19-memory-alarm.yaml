@@ -15,6 +15,6 @@ faults:
 expect:
   rabbitmq:
     - {check: lost == 0, because: an alarm loses nothing}
-    - {check: write_outage in 9s..11.5s, because: "publishers of every node are blocked; the memory is looked at each second"}
-    - {check: read_outage < 1s, because: a connection that only consumes is not concerned}
+    - {check: writes_stopped in 9s..11.5s, because: "publishers of every node are blocked; the memory is looked at each second"}
+    - {check: reads_stopped < 1s, because: a connection that only consumes is not concerned}
     - {check: nacked == 0, because: the socket is not even read}

@@ -16,5 +16,5 @@ faults:
 expect:
   rabbitmq:
     - {check: lost == 0, because: an alarm loses nothing}
-    - {check: write_outage in 14.5s..35.5s, because: "noticed within 10 s, and the end again within 10 s"}
-    - {check: read_outage < 1s, because: a connection that only consumes is not concerned}
+    - {check: writes_stopped in 14.5s..35.5s, because: "noticed within 10 s, and the end again within 10 s"}
+    - {check: reads_stopped < 1s, because: a connection that only consumes is not concerned}

@@ -17,4 +17,4 @@ operations:
 expect:
   rabbitmq:
     - {check: lost == 0, because: every persistent message is on the home's disk}
-    - {check: write_outage in 43s..58s, because: "n1 waits for n3, which stopped last and starts at 47 s; the wait would end after 10 times 30 s"}
+    - {check: writes_stopped in 43s..58s, because: "n1 waits for n3, which stopped last and starts at 47 s; the wait would end after 10 times 30 s"}

@@ -16,4 +16,4 @@ expect:
   rabbitmq:
     - {check: violations == 0, because: automatic acknowledgement promises nothing}
     - {check: lost in 1..260, because: "what was between the queue and the consumer: on the wire, and at most 200 unsent"}
-    - {check: write_outage == 0s, because: the queue is healthy}
+    - {check: writes_stopped == 0s, because: the queue is healthy}

@@ -16,9 +16,9 @@ expect:
   rabbitmq:
     - {check: violations == 0, because: nothing may go that no rule allows}
     - {check: lost == 0, because: every mirror has everything that was confirmed}
-    - {check: failover < 600ms, because: "connections close at once, the group waits 100 ms, then the oldest mirror takes over"}
-    - {check: write_outage < 1300ms, because: "publishers wait for the new mirror of the node that is back: a tenth of its boot, and the copy"}
-    - {check: write_outage_partial < 1300ms, because: "the dead node's publisher goes to the next node after 200 ms"}
+    - {check: writes_stopped < 600ms, because: "connections close at once, the group waits 100 ms, then the oldest mirror takes over"}
+    - {check: writes_stopped < 1300ms, because: "publishers wait for the new mirror of the node that is back: a tenth of its boot, and the copy"}
+    - {check: write_outage < 1300ms, because: "the dead node's publisher goes to the next node after 200 ms"}
     - {check: nacked == 0, because: a mirror that confirmed is enough when the master is down}
     - {check: promoted_unsynced == 0, because: the oldest mirror was synchronised}
     - {check: duplicates <= 60, because: "what was unacknowledged is delivered again, and what was unknown is sent again"}

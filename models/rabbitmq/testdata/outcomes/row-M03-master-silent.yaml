@@ -16,7 +16,7 @@ expect:
   all: [nacked == 0]
   rabbitmq:
     - {check: lost == 0, because: the promoted mirror has everything}
-    - {check: write_outage in 11.9s..16s, because: "net_ticktime to 1.25 times that, 100 ms, and the next net tick of the other survivor"}
-    - {check: read_outage < 8s, because: "nothing waits until the promotion; then the consumer's channel may be blocked for net_setuptime, 7 s, connecting to n1"}
+    - {check: writes_stopped in 11.9s..16s, because: "net_ticktime to 1.25 times that, 100 ms, and the next net tick of the other survivor"}
+    - {check: reads_stopped < 8s, because: "nothing waits until the promotion; then the consumer's channel may be blocked for net_setuptime, 7 s, connecting to n1"}
   rabbitmq-stall:
-    - {check: write_outage in 11.9s..16s, because: the stall hits masters that lost a mirror; here the master itself is gone}
+    - {check: writes_stopped in 11.9s..16s, because: the stall hits masters that lost a mirror; here the master itself is gone}

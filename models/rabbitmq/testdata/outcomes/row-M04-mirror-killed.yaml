@@ -16,5 +16,5 @@ expect:
     - {check: lost == 0, because: the master has everything}
     - {check: violations == 0, because: no promise is broken}
     - {check: duplicates == 0, because: the master is not concerned}
-    - {check: write_outage < 1300ms, because: "confirms in flight complete when the mirror is down; the one that takes its place is waited for"}
+    - {check: writes_stopped < 1300ms, because: "confirms in flight complete when the mirror is down; the one that takes its place is waited for"}
     - {check: elections == 0, because: nobody is promoted}

@@ -23,10 +23,10 @@ expect:
   rabbitmq-always:
     - {check: lost.unsynced-mirror-promoted == 3000, because: "everything from before the mirror joined, for ever: the old master drops it when it rejoins"}
     - {check: lost == 3000, because: nothing else goes}
-    - {check: write_outage < 1s, because: somebody is promoted at once}
+    - {check: writes_stopped < 1s, because: somebody is promoted at once}
   rabbitmq-when-synced:
     - {check: lost == 0, because: the candidate refuses and the old master's disk is whole}
-    - {check: write_outage in 16s..19.5s, because: "10 s down and 6.8 to 7.8 s of boot"}
+    - {check: writes_stopped in 16s..19.5s, because: "10 s down and 6.8 to 7.8 s of boot"}
     - {check: nacked >= 1500, because: "a further mirror goes on without confirming; when the old master is back, all that hangs is nacked"}
   rabbitmq-two-nodes:
     - {check: lost == 0, because: the same with one mirror}

@@ -24,12 +24,12 @@ expect:
   all: [violations == 0]
   rabbitmq-synced:
     - {check: lost == 0, because: a synchronised mirror takes over}
-    - {check: write_outage < 1s, because: at once}
+    - {check: writes_stopped < 1s, because: at once}
   rabbitmq-default:
     - {check: lost == 0, because: when-synced is the default of a clean stop; the queue waits for its master}
-    - {check: write_outage in 14.5s..17.5s, because: "8 s down and 6.8 to 7.8 s of boot"}
+    - {check: writes_stopped in 14.5s..17.5s, because: "8 s down and 6.8 to 7.8 s of boot"}
   rabbitmq-always:
     - {check: lost.unsynced-mirror-promoted == 2000, because: the backlog was on the old master only}
-    - {check: write_outage < 1s, because: a mirror takes over at once}
+    - {check: writes_stopped < 1s, because: a mirror takes over at once}
   rabbitmq-3.3:
     - {check: lost == 2000, because: "before 3.4.0 a mirror always took over"}

@@ -18,10 +18,10 @@ expect:
   all: [violations == 0]
   rabbitmq-manual:
     - {check: lost == 0, because: the last synchronised copy closes the queue instead of letting an empty one take over}
-    - {check: write_outage in 6.5s..10s, because: "the third restart: nobody is synchronised, the queue waits 6.8 to 7.8 s for n3"}
+    - {check: writes_stopped in 6.5s..10s, because: "the third restart: nobody is synchronised, the queue waits 6.8 to 7.8 s for n3"}
   rabbitmq-always:
     - {check: lost.unsynced-mirror-promoted >= 2000, because: an empty mirror takes over in the third restart}
   rabbitmq-automatic:
     - {check: lost == 0, because: each node is synchronised before the next one goes}
-    - {check: write_outage < 2s, because: a mirror takes over each time}
+    - {check: writes_stopped < 2s, because: a mirror takes over each time}
     - {check: elections in 2..3, because: masters move to whoever was not restarted yet}

@@ -21,5 +21,5 @@ operations:
 expect:
   rabbitmq:
     - {check: lost == 0, because: nothing is touched}
-    - {check: read_outage in 13s..23s, because: "the synchronisation has blocked the queue, and waits until the alarm is over: 15 s, and the rest of the copying"}
-    - {check: write_outage in 13s..23s, because: publishers are blocked by the alarm and by the queue}
+    - {check: reads_stopped in 13s..23s, because: "the synchronisation has blocked the queue, and waits until the alarm is over: 15 s, and the rest of the copying"}
+    - {check: writes_stopped in 13s..23s, because: publishers are blocked by the alarm and by the queue}

@@ -17,4 +17,4 @@ expect:
   rabbitmq:
     - {check: violations == 0, because: the setting allows it}
     - {check: lost.unsynced-mirror-promoted >= 2000, because: "the replacement had only what came after it joined"}
-    - {check: write_outage < 2s, because: somebody takes over each time}
+    - {check: writes_stopped < 2s, because: somebody takes over each time}

@@ -25,14 +25,14 @@ expect:
     - {check: lost == 0, because: both masters stay; each side is read}
     - {check: split_brain >= 20s, because: from the detection on both sides say ok}
     - {check: duplicates >= 500, because: the backlog of the cut is on both sides}
-    - {check: write_outage in 7.5s..11s, because: nobody is confirmed before the detection}
+    - {check: writes_stopped in 7.5s..11s, because: nobody is confirmed before the detection}
   rabbitmq-restarted:
     - {check: lost.discarded-after-partition >= 500, because: the restarted side drops what only it had accepted}
   rabbitmq-autoheal:
     - {check: lost.discarded-after-partition >= 500, because: the losing side drops what only it had accepted}
   rabbitmq-pause:
     - {check: lost == 0, because: "the minority pauses, and could not confirm alone before"}
-    - {check: write_outage in 7.5s..11.5s, because: "net_ticktime to 1.25 times that, and the promotion"}
+    - {check: writes_stopped in 7.5s..11.5s, because: "net_ticktime to 1.25 times that, and the promotion"}
     - {check: split_brain == 0s, because: the confirm guard withholds what the minority would say}
   rabbitmq-all-down:
     - {check: lost == 0, because: n1 reaches none of the listed nodes and pauses}

@@ -15,4 +15,4 @@ faults:
 expect:
   all: [violations == 0, lost == 0]
   rabbitmq-pause:
-    - {check: write_outage < 2s, because: "n1 and n2 pause until everybody is reachable, n3 counts a majority of machines and serves"}
+    - {check: writes_stopped < 2s, because: "n1 and n2 pause until everybody is reachable, n3 counts a majority of machines and serves"}

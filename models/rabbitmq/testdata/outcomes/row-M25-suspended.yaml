@@ -15,5 +15,5 @@ expect:
   rabbitmq:
     - {check: violations == 0, because: no promise is broken}
     - {check: lost == 0, because: what the resumed node still believes is not confirmed without its mirrors}
-    - {check: write_outage in 7.5s..11.5s, because: net_ticktime to 1.25 times that}
+    - {check: writes_stopped in 7.5s..11.5s, because: net_ticktime to 1.25 times that}
     - {check: elections == 1, because: the oldest mirror takes over once}

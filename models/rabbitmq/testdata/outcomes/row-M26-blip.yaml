@@ -16,4 +16,4 @@ expect:
   rabbitmq:
     - {check: violations == 0, because: cluster_partition_handling ignores it}
     - {check: split_brain >= 30s, because: "both sides have seen the other go down, and nothing merges what a blip has divided"}
-    - {check: write_outage < 2s, because: each side goes on by itself}
+    - {check: writes_stopped < 2s, because: each side goes on by itself}

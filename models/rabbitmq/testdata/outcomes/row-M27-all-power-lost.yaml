@@ -17,5 +17,5 @@ expect:
   rabbitmq:
     - {check: violations == 0, because: no promise is broken}
     - {check: lost == 0, because: the recorded master has synced what it confirmed}
-    - {check: write_outage in 15s..25s, because: "5 s off, 5 s for the system, 6.8 to 7.8 s of boot"}
+    - {check: writes_stopped in 15s..25s, because: "5 s off, 5 s for the system, 6.8 to 7.8 s of boot"}
     - {check: redelivered >= 1000, because: after a dirty stop everything counts as delivered}

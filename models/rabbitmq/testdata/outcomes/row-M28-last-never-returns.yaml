@@ -20,4 +20,4 @@ faults:
 expect:
   rabbitmq:
     - {check: lost in 600..1050, because: "the oldest mirror that is stopped becomes the queue, n3 or n2: it lacks what came after its stop, 7 or 10 s"}
-    - {check: write_outage in 13s..33s, because: "until the operator starts that node, 7 or 17 s later, and 6.8 to 7.8 s of boot"}
+    - {check: writes_stopped in 13s..33s, because: "until the operator starts that node, 7 or 17 s later, and 6.8 to 7.8 s of boot"}

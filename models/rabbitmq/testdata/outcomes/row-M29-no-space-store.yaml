@@ -17,8 +17,8 @@ operations:
   - {at: 15s, do: restart, selector: n1, systems: [restarted]}
 expect:
   all: [violations == 0, lost == 0]
-  plain: [{check: write_outage > 31s, because: the virtual host stays down until the node is restarted}]
-  restarted: [{check: write_outage in 13s..16s, because: "7 s until the restart, and the boot"}]
-  mirrored: [{check: write_outage < 1s, because: "a mirror takes over, and clients go to another node"}]
-  stops: [{check: write_outage < 1s, because: likewise}]
-  old: [{check: write_outage < 1s, because: "likewise, though the whole node ends"}]
+  plain: [{check: writes_stopped > 31s, because: the virtual host stays down until the node is restarted}]
+  restarted: [{check: writes_stopped in 13s..16s, because: "7 s until the restart, and the boot"}]
+  mirrored: [{check: writes_stopped < 1s, because: "a mirror takes over, and clients go to another node"}]
+  stops: [{check: writes_stopped < 1s, because: likewise}]
+  old: [{check: writes_stopped < 1s, because: "likewise, though the whole node ends"}]

@@ -18,9 +18,9 @@ operations:
   - {at: 15s, do: restart, selector: n1, systems: [restarted]}
 expect:
   all: [violations == 0, lost == 0]
-  short: [{check: write_outage < 500ms, because: "its supervisor starts it again, and it recovers from its files"}]
-  long: [{check: write_outage > 31s, because: "its supervisor has given up, and nobody starts the node again"}]
-  restarted: [{check: write_outage in 13s..16s, because: "7 s until the restart, and the boot"}]
-  mirrored: [{check: write_outage < 500ms, because: a mirror takes over}]
-  mirrored-short: [{check: write_outage < 500ms, because: "and so does the process that joins as a new mirror"}]
-  quorum: [{check: write_outage < 1s, because: "without its log the node ends, and another member leads"}]
+  short: [{check: writes_stopped < 500ms, because: "its supervisor starts it again, and it recovers from its files"}]
+  long: [{check: writes_stopped > 31s, because: "its supervisor has given up, and nobody starts the node again"}]
+  restarted: [{check: writes_stopped in 13s..16s, because: "7 s until the restart, and the boot"}]
+  mirrored: [{check: writes_stopped < 500ms, because: a mirror takes over}]
+  mirrored-short: [{check: writes_stopped < 500ms, because: "and so does the process that joins as a new mirror"}]
+  quorum: [{check: writes_stopped < 1s, because: "without its log the node ends, and another member leads"}]

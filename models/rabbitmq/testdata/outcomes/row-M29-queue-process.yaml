@@ -18,7 +18,7 @@ expect:
   rabbitmq:
     - {check: nacked in 1..60, because: what waited for the crashed process is refused at once}
     - {check: duplicates in 1..60, because: the mirrors keep what was refused and is sent again}
-    - {check: write_outage < 1s, because: a mirror is promoted after 100 ms}
+    - {check: writes_stopped < 1s, because: a mirror is promoted after 100 ms}
   rabbitmq-single:
     - {check: nacked in 1..300, because: "what waited for the crashed process is refused at once, and what comes before it has recovered"}
-    - {check: write_outage < 1s, because: its supervisor starts it again and it recovers from its files}
+    - {check: writes_stopped < 1s, because: its supervisor starts it again and it recovers from its files}

@@ -18,6 +18,6 @@ expect:
   all: [violations == 0]
   rabbitmq-master:
     - {check: lost == 0, because: the mirrors hold transient messages in memory too}
-    - {check: write_outage < 1s, because: the oldest mirror takes over}
+    - {check: writes_stopped < 1s, because: the oldest mirror takes over}
   rabbitmq-all:
     - {check: lost >= 1990, because: nobody recovers a transient message}

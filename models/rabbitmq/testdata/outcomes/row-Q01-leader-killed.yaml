@@ -15,7 +15,7 @@ expect:
   rabbitmq:
     - {check: violations == 0, because: nothing may go that no rule allows}
     - {check: lost == 0, because: what was confirmed is on the disks of a majority}
-    - {check: write_outage < 1s, because: "connections close at once, the first follower's time-out ends after 101 to 600 ms"}
+    - {check: writes_stopped < 1s, because: "connections close at once, the first follower's time-out ends after 101 to 600 ms"}
     - {check: nacked == 0, because: commands that are not applied are sent again to the next leader}
     - {check: "elections in 1..2", because: one leader dies}
     - {check: "duplicates <= 60", because: "what was unacknowledged at the dead node and what was unknown comes again"}

@@ -19,9 +19,9 @@ expect:
     - {check: lost == 0, because: a minority leader never confirms}
     - {check: nacked == 0, because: it does not refuse either}
   rabbitmq:
-    - {check: write_outage in 5.1s..11.9s, because: "aten looks every 5 s, 0.15 s of silence count; then 5 to 6 s"}
-    - {check: write_outage_partial in 24s..45s, because: "the minority's publisher hangs until it can follow the new leader"}
+    - {check: writes_stopped in 5.1s..11.9s, because: "aten looks every 5 s, 0.15 s of silence count; then 5 to 6 s"}
+    - {check: write_outage in 24s..45s, because: "the minority's publisher hangs until it can follow the new leader"}
   rabbitmq-short:
-    - {check: write_outage in 4s..7s, because: "net_ticktime to 1.25 times that, then 101 to 600 ms"}
+    - {check: writes_stopped in 4s..7s, because: "net_ticktime to 1.25 times that, then 101 to 600 ms"}
   rabbitmq-3.8.8:
-    - {check: write_outage in 1.1s..3.9s, because: "until 3.8.8 aten looks every second; then 1 to 2 s"}
+    - {check: writes_stopped in 1.1s..3.9s, because: "until 3.8.8 aten looks every second; then 1 to 2 s"}

@@ -15,8 +15,8 @@ expect:
   rabbitmq:
     - {check: violations == 0, because: nothing may go that no rule allows}
     - {check: lost == 0, because: two members have everything}
-    - {check: write_outage < 200ms, because: the leader and the other follower are a majority}
-    - {check: read_outage < 200ms, because: the leader serves}
+    - {check: writes_stopped < 200ms, because: the leader and the other follower are a majority}
+    - {check: reads_stopped < 200ms, because: the leader serves}
     - {check: elections == 0, because: the leader stays}
     - {check: duplicates == 0, because: nobody has to ask again}
     - {check: nacked == 0, because: nothing is refused}

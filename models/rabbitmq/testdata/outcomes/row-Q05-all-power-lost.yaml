@@ -17,4 +17,4 @@ expect:
   rabbitmq:
     - {check: violations == 0, because: no promise is broken}
     - {check: lost == 0, because: a majority has synced what was confirmed}
-    - {check: write_outage in 15s..26s, because: "5 s off, 5 s for the system, 6.8 to 7.8 s of boot, and an election that a vote too early repeats after 5 to 6 s"}
+    - {check: writes_stopped in 15s..26s, because: "5 s off, 5 s for the system, 6.8 to 7.8 s of boot, and an election that a vote too early repeats after 5 to 6 s"}

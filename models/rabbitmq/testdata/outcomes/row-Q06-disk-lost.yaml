@@ -16,4 +16,4 @@ expect:
   rabbitmq:
     - {check: violations == 0, because: no promise is broken}
     - {check: lost == 0, because: two members have everything}
-    - {check: write_outage < 500ms, because: two of three members are there all the time}
+    - {check: writes_stopped < 500ms, because: two of three members are there all the time}

@@ -16,5 +16,5 @@ faults:
 expect:
   rabbitmq:
     - {check: violations == 0, because: what a majority held may go with it}
-    - {check: write_outage >= 25s, because: "one member of three is no majority, for ever"}
+    - {check: writes_stopped >= 25s, because: "one member of three is no majority, for ever"}
     - {check: lost >= 500, because: nobody can read what the last member has}

@@ -16,4 +16,4 @@ expect:
   rabbitmq:
     - {check: violations == 0, because: no promise is broken}
     - {check: lost == 0, because: a majority is there all the time}
-    - {check: write_outage < 1s, because: "a leader that stops is replaced after 1 to 100 ms, or 101 to 600 ms"}
+    - {check: writes_stopped < 1s, because: "a leader that stops is replaced after 1 to 100 ms, or 101 to 600 ms"}

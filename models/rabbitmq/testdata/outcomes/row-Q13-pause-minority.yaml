@@ -16,4 +16,4 @@ expect:
   all:
     - {check: violations == 0, because: nothing may go that no rule allows}
     - {check: lost == 0, because: a minority leader never confirms}
-    - {check: write_outage in 5.1s..11.9s, because: "aten, before the net tick"}
+    - {check: writes_stopped in 5.1s..11.9s, because: "aten, before the net tick"}

@@ -17,5 +17,5 @@ expect:
     - {check: lost == 0, because: "a majority had written what was confirmed, and their page caches live"}
     - {check: skipped == 0, because: every group reads the whole stream from where it was}
     - {check: nacked == 0, because: what is not confirmed goes to the next writer again}
-    - {check: write_outage < 3s, because: "an election of the coordinator, 0.1 to 0.6 s, then one of the stream"}
+    - {check: writes_stopped < 3s, because: "an election of the coordinator, 0.1 to 0.6 s, then one of the stream"}
     - {check: elections in 1..2, because: one writer dies}

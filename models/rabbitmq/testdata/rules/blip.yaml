@@ -19,8 +19,8 @@ expect:
   all: [violations == 0, lost == lost.accepted-after-blip]
   rabbitmq:
     - {check: split_brain >= 45s, because: "nobody pauses, and both sides have seen the other go down"}
-    - {check: write_outage_partial < 1s}
+    - {check: write_outage < 1s}
   without-the-bug:
     - {check: split_brain < 1s, because: one node pauses and comes back}
-    - {check: write_outage_partial < 4s}
-  boot-hang: [{check: write_outage_partial in 19s..45s, because: "it comes back, but hangs"}]
+    - {check: write_outage < 4s}
+  boot-hang: [{check: write_outage in 19s..45s, because: "it comes back, but hangs"}]

@@ -7,4 +7,4 @@ systems:
 streams: [{name: q, home: n1, producers: [{at: n2, rate: 10}], consumers: [{at: n2}]}]
 faults: [{at: 5s, action: power-loss, selector: n1, permanent: true}]
 expect:
-  all: [lost == 0, read_downtime in 4s..7.5s]
+  all: [lost == 0, read_outage in 4s..7.5s]

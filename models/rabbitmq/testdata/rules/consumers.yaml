@@ -23,5 +23,5 @@ expect:
   rabbitmq:
     - violations == 0
     - {check: redelivered >= 5, because: "after consumer_timeout, looked at each minute, what the first consumer holds goes to the other"}
-    - {check: read_outage of group(told) in 8s..12s, because: it is told that it is cancelled and tries again until the queue is back}
-    - {check: read_outage of group(deaf) >= 120s, because: nobody tells it}
+    - {check: reads_stopped of group(told) in 8s..12s, because: it is told that it is cancelled and tries again until the queue is back}
+    - {check: reads_stopped of group(deaf) >= 120s, because: nobody tells it}

@@ -25,8 +25,8 @@ expect:
   khepri:
     - {check: acked of producer-1 in 2450..4000, because: "a publish that cannot reach its queue is nacked, unless Erlang is still connecting when the partition heals"}
     - {check: acked of producer-0 == 5000, because: a node in a minority goes on with the queues that it has}
-    - {check: read_outage of group(a) == 0s}
+    - {check: reads_stopped of group(a) == 0s}
   mnesia-pause:
     - {check: acked of producer-0 < 5000, because: it pauses when it has noticed that it is alone}
     - {check: acked of producer-1 in 1650..3200, because: "as with Khepri, for 8 s more"}
-    - {check: write_outage of producer-0 in 18s..25s, because: from the detection to the boot after the heal}
+    - {check: writes_stopped of producer-0 in 18s..25s, because: from the detection to the boot after the heal}

@@ -22,8 +22,8 @@ faults:
   - {name: crash, at: 25s, duration: 8s, action: kill, selector: n1}
 expect:
   all: [violations == 0, lost == 0]
-  one-member: [{check: write_outage >= 14s, because: the only member was there}]
-  grown: [{check: write_outage < 1s, because: two of three go on}]
-  leader-removed: [{check: write_outage < 1s, because: "the others elect a leader at once, and n1 has no member any more"}]
-  reset: [{check: write_outage < 1s, because: two members go on}]
-  mirrored-reset: [{check: write_outage < 2s, because: a mirror takes over}]
+  one-member: [{check: writes_stopped >= 14s, because: the only member was there}]
+  grown: [{check: writes_stopped < 1s, because: two of three go on}]
+  leader-removed: [{check: writes_stopped < 1s, because: "the others elect a leader at once, and n1 has no member any more"}]
+  reset: [{check: writes_stopped < 1s, because: two members go on}]
+  mirrored-reset: [{check: writes_stopped < 2s, because: a mirror takes over}]

@@ -13,5 +13,5 @@ faults:
   - {at: 8s, duration: 15s, action: kill, selector: n1}
 expect:
   all: [violations == 0, lost == 0]
-  rabbitmq: [{check: write_outage in 19s..25s, because: the only replica is down for the fault and a boot}]
-  before-3.10: [write_outage < 1s]
+  rabbitmq: [{check: writes_stopped in 19s..25s, because: the only replica is down for the fault and a boot}]
+  before-3.10: [writes_stopped < 1s]

@@ -17,6 +17,6 @@ operations:
 expect:
   mirrored:
     - {check: lost == 0, because: a synchronised mirror takes over}
-    - {check: write_outage < 2s}
+    - {check: writes_stopped < 2s}
   single:
     - {check: lost >= 1400, because: the only copy went with the node's data}

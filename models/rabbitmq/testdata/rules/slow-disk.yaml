@@ -7,4 +7,4 @@ systems:
 faults:
   - {name: slow, at: 10s, duration: 20s, action: disk-slow, selector: primary, ops: [write], latency: 10s}
 expect:
-  quorum: [elections == 0, write_outage == 0s, read_outage == 0s]
+  quorum: [elections == 0, writes_stopped == 0s, reads_stopped == 0s]

@@ -14,8 +14,8 @@ faults:
   - {at: 4s, duration: 30s, action: stop, selector: n1}
 expect:
   all: [violations == 0, lost == 0]
-  v3-11: [{check: write_downtime >= 29s, because: "n1 stops within a second of the signal at 4 s, and is down until 34 s"}]
-  v3-12: [{check: write_downtime >= 29s, because: "it takes no lock either"}]
+  v3-11: [{check: write_outage >= 29s, because: "n1 stops within a second of the signal at 4 s, and is down until 34 s"}]
+  v3-12: [{check: write_outage >= 29s, because: "it takes no lock either"}]
   v3-13:
     - {check: acked >= 260, because: "n1 takes 10 messages a second until n3 resumes at 27 s"}
-    - {check: write_downtime >= 6s, because: "it is down from then until 34 s, and boots until the end of the load"}
+    - {check: write_outage >= 6s, because: "it is down from then until 34 s, and boots until the end of the load"}

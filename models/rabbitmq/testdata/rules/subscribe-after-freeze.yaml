@@ -9,5 +9,5 @@ streams: [{name: q, home: n1, producers: [{at: n2, rate: 10}], consumers: [{at: 
 faults: [{at: 10s, duration: 45s, action: pause, selector: n1}]
 expect:
   all: [violations == 0, lost == 0]
-  before: [read_downtime >= 25s]
-  since: [read_downtime <= 1s]
+  before: [read_outage >= 25s]
+  since: [read_outage <= 1s]

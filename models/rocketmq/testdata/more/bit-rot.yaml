@@ -17,7 +17,7 @@ expect:
     - violations == 0
   untouched:
     - {check: corrupted == 1, because: "nobody compares the checksum of what is read"}
-    - write_outage == 0s
+    - writes_stopped == 0s
   killed:
     - {check: lost >= 1000, because: "recovery scans from the checkpoint on, and drops everything behind the damaged record"}
   stopped:

@@ -18,6 +18,6 @@ faults:
   - {at: 21s, duration: 48s, action: partition, selector: primary, clients: majority}
 expect:
   rocketmq:
-    - {check: read_downtime >= 30s, because: "one turn of 32 queues takes 16 connects of 3 s, and begins before the election ends"}
+    - {check: read_outage >= 30s, because: "one turn of 32 queues takes 16 connects of 3 s, and begins before the election ends"}
   v53:
-    - {check: read_downtime <= 13s, because: "a poll, a heartbeat before it, a connect and the backoff"}
+    - {check: read_outage <= 13s, because: "a poll, a heartbeat before it, a connect and the backoff"}

@@ -21,5 +21,5 @@ expect:
   twenty: [delivered_rate in 79..81, e2e_p50 in 100ms..120ms]
   orderly: [delivered_rate in 39..41, reordered == 0]
   pop: [delivered_rate in 79..81, duplicates == 0]
-  frozen: [read_downtime in 3s..4s, duplicates == 0]
+  frozen: [read_outage in 3s..4s, duplicates == 0]
   joined: [delivered == 1600, delivered_rate > 60]

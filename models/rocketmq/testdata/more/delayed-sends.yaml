@@ -16,10 +16,10 @@ faults:
   - {at: 25s, permanent: true, action: kill, selector: primary, systems: [gone]}
   - {at: 25s, permanent: true, action: pause, selector: primary, systems: [frozen]}
 expect:
-  ten-seconds: [e2e_p50 in 10s..10.2s, late_deliveries == 0, read_downtime == 0s, read_outage == 0s]
+  ten-seconds: [e2e_p50 in 10s..10.2s, late_deliveries == 0, read_outage == 0s, reads_stopped == 0s]
   auto-batch: [e2e_p50 in 10s..10.2s]
   five-minutes: [{check: delivered == 1200, because: the drain waits until they are due}, late_deliveries == 0]
-  beyond-the-last: [{check: waiting == 1200, because: the last level is two hours}, lost == 0, read_downtime == 0s]
+  beyond-the-last: [{check: waiting == 1200, because: the last level is two hours}, lost == 0, read_outage == 0s]
   restarted: [lost == 0, {check: duplicates in 1..200, because: delayOffset.json is written every 10 s}]
   gone: [{check: stranded in 195..205, because: a slave does not deliver the messages of the last 10 s}]
   failover: [duplicates > 0]

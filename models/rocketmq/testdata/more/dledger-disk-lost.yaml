@@ -11,4 +11,4 @@ faults:
 expect:
   dledger:
     - {check: lost == 0, because: two others had everything}
-    - {check: write_outage < 38s, because: and the one that was filled again counts when the leader dies}
+    - {check: writes_stopped < 38s, because: and the one that was filled again counts when the leader dies}

@@ -11,4 +11,4 @@ faults:
   - {at: 10020ms, duration: 40s, action: kill, selector: broker-b-0}
 expect:
   all:
-    - {check: read_downtime <= 10s, because: "a poll of 1 s, a backoff of 3 s, and some rebalances: each fails if it asks the restarted broker"}
+    - {check: read_outage <= 10s, because: "a poll of 1 s, a backoff of 3 s, and some rebalances: each fails if it asks the restarted broker"}

@@ -12,6 +12,6 @@ faults:
   - {name: late, at: 50s, duration: 5s, action: power-loss, selector: broker-a-0+broker-a-1, crash: all, systems: [old]}
 expect:
   old:
-    - {check: write_outage in 30s..69s, because: "the master starts, is found in the SyncStateSet and elected"}
+    - {check: writes_stopped in 30s..69s, because: "the master starts, is found in the SyncStateSet and elected"}
   young:
-    - {check: write_outage in 30s..118s, because: "the same if the system had written the file back, else for ever: seed 2"}
+    - {check: writes_stopped in 30s..118s, because: "the same if the system had written the file back, else for ever: seed 2"}

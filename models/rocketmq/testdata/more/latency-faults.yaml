@@ -13,4 +13,4 @@ faults:
   - {name: kill, at: 10s, duration: 28s, action: kill, selector: broker-a-0}
 expect:
   v49: [acked < attempted]
-  v53: [acked == attempted, write_served >= 99%]
+  v53: [acked == attempted, write_availability >= 99%]

@@ -19,6 +19,6 @@ faults:
   - {at: 14s, duration: 2s, action: client-crash, selector: consumer-0}
 expect:
   rocketmq:
-    - {check: read_downtime >= 30s, because: "it stays with the slave, which rejects its pulls"}
+    - {check: read_outage >= 30s, because: "it stays with the slave, which rejects its pulls"}
   v49:
-    - {check: read_downtime <= 15s, because: "a commit, a heartbeat and a held pull take up to 5 s each"}
+    - {check: read_outage <= 15s, because: "a commit, a heartbeat and a held pull take up to 5 s each"}

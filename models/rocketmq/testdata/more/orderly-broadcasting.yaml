@@ -10,5 +10,5 @@ systems:
   v53: {like: v49, version: "5.3"}
 expect:
   all: [lost == 0, "delivered == acked"]
-  v49: [read_downtime >= 20s, skipped == acked]
-  v53: [read_downtime == 0s, skipped == 0]
+  v49: [read_outage >= 20s, skipped == acked]
+  v53: [read_outage == 0s, skipped == 0]

@@ -16,7 +16,7 @@ expect:
   all: [lost == 0, reordered == 0]
   no-limit: [delivered == 0]
   pause:
-    - {check: read_outage >= 29s, because: "what is pulled meanwhile waits behind the message that failed"}
+    - {check: reads_stopped >= 29s, because: "what is pulled meanwhile waits behind the message that failed"}
     - {check: delivered_rate > 0, during: steady, because: "the queue goes on within 31 s of the warmup's end"}
   limit:
     - {check: skipped in 20..40, because: "a quarter of 120 messages fails twice"}

@@ -10,6 +10,6 @@ systems:
 expect:
   all: [lost == 0]
   v49:
-    - {check: read_outage_partial in 20s..41s, because: "the first consumer keeps the locks for another 20 s, and the second one tries with every rebalance, each 20 s"}
+    - {check: read_outage in 20s..41s, because: "the first consumer keeps the locks for another 20 s, and the second one tries with every rebalance, each 20 s"}
   v53:
-    - {check: read_outage_partial <= 2s, because: "since 5.2 the locks are given back at once"}
+    - {check: read_outage <= 2s, because: "since 5.2 the locks are given back at once"}

@@ -12,6 +12,6 @@ faults:
 expect:
   all: [lost == 0, reordered == 0]
   v49:
-    - {check: read_outage_partial in 39s..82s, because: "60 s after the last renewal, which was up to 20 s old, and until the next round, each 20 s"}
+    - {check: read_outage in 39s..82s, because: "60 s after the last renewal, which was up to 20 s old, and until the next round, each 20 s"}
   v53:
-    - {check: read_outage_partial in 39s..63s, because: "a round that could not take over every queue is followed by another one a second later (#7644)"}
+    - {check: read_outage in 39s..63s, because: "a round that could not take over every queue is followed by another one a second later (#7644)"}

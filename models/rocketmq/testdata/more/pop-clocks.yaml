@@ -15,6 +15,6 @@ faults:
   - {name: client, at: 20s, duration: 30s, action: clock-jump, by: -30s, selector: consumer-0, systems: [consumer-behind]}
 expect:
   all: [lost == 0, skipped == 0]
-  broker-behind: [{check: read_outage >= 29s, because: "to consumers every message has been invisible for too long (ConsumeMessagePopConcurrentlyService.isPopTimeout)"}]
-  broker-ahead: [{check: read_outage >= 29s, because: "to the broker every pop is over when it comes (PopMessageRequestHeader.isTimeoutTooMuch)"}]
-  consumer-behind: [{check: read_outage == 0s, because: "the other consumer gets the messages"}]
+  broker-behind: [{check: reads_stopped >= 29s, because: "to consumers every message has been invisible for too long (ConsumeMessagePopConcurrentlyService.isPopTimeout)"}]
+  broker-ahead: [{check: reads_stopped >= 29s, because: "to the broker every pop is over when it comes (PopMessageRequestHeader.isTimeoutTooMuch)"}]
+  consumer-behind: [{check: reads_stopped == 0s, because: "the other consumer gets the messages"}]

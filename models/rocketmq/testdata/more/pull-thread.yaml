@@ -20,7 +20,7 @@ faults:
   - {at: 4s, duration: 54s, action: partition, between: [broker-b-0, producers+consumers+namesrv-1]}
 expect:
   rocketmq:
-    - {check: read_downtime in 3s..9s, because: "five queues take turns, two for each connect of 3 s"}
+    - {check: read_outage in 3s..9s, because: "five queues take turns, two for each connect of 3 s"}
     - {check: e2e_p50 >= 1500ms, because: "most messages wait for at least half a connect"}
   v53:
-    - {check: read_downtime == 0s, because: "a pull does not wait for its connect"}
+    - {check: read_outage == 0s, because: "a pull does not wait for its connect"}

@@ -14,10 +14,10 @@ faults:
 expect:
   all: [lost == 0]
   fixed:
-    - {check: write_outage in 15s..31s, because: "two replicas for three copies: refused until the slave is back, connected and has reported"}
+    - {check: writes_stopped in 15s..31s, because: "two replicas for three copies: refused until the slave is back, connected and has reported"}
   auto:
-    - {check: write_outage <= 3.1s, because: "the wait of what was in flight; then as many copies as there are"}
+    - {check: writes_stopped <= 3.1s, because: "the wait of what was in flight; then as many copies as there are"}
     - {check: "send_status.SEND_OK >= 2990", because: no send is refused}
   auto-2:
-    - {check: write_outage in 15s..31s, because: "one replica goes on with two copies, the master alone does not"}
-    - {check: write_outage <= 3.1s, during: one, because: the same}
+    - {check: writes_stopped in 15s..31s, because: "one replica goes on with two copies, the master alone does not"}
+    - {check: writes_stopped <= 3.1s, during: one, because: the same}

@@ -11,4 +11,4 @@ faults:
   - {at: 10s, permanent: true, action: client-crash, selector: consumer-0}
 expect:
   all:
-    - {check: read_downtime in 59s..61s, because: "the crash starts a rebalance, and the lock expires 40 to 60 s later, before the third after it"}
+    - {check: read_outage in 59s..61s, because: "the crash starts a rebalance, and the lock expires 40 to 60 s later, before the third after it"}

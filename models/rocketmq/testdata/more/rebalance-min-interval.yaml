@@ -9,4 +9,4 @@ faults:
   - {at: 20s, permanent: true, action: client-crash, selector: consumer-0}
   - {at: 21s, permanent: true, action: client-crash, selector: consumer-1}
 expect:
-  all: [read_downtime in 3500ms..4500ms]
+  all: [read_outage in 3500ms..4500ms]

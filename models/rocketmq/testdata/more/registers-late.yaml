@@ -9,4 +9,4 @@ systems:
 faults: [{at: 6s, duration: 20s, action: stop, selector: broker-a-1}]
 expect:
   rocketmq:
-    - {check: write_downtime in 18s..37s, because: "the fault without the shutdown, the boot, and one or three retries of 5 s"}
+    - {check: write_outage in 18s..37s, because: "the fault without the shutdown, the boot, and one or three retries of 5 s"}

@@ -11,5 +11,5 @@ faults:
   - {name: kill, at: 5s..6s, duration: 40s, action: kill, selector: primary}
 expect:
   all: [lost == 0]
-  changed: [{check: read_outage <= 33s, because: "the slave serves without a restart; the poll of the route takes 30 s at most"}]
-  as-it-was: [{check: read_outage >= 42s, because: "40 s down and 3 s of boot; the slave refuses pulls"}]
+  changed: [{check: reads_stopped <= 33s, because: "the slave serves without a restart; the poll of the route takes 30 s at most"}]
+  as-it-was: [{check: reads_stopped >= 42s, because: "40 s down and 3 s of boot; the slave refuses pulls"}]

@@ -12,6 +12,6 @@ systems:
 operations: [{at: 5s, do: restart, order: [broker-a-0]}]
 expect:
   all: [lost == 0]
-  v4: [write_downtime in 3s..7100ms]
-  v5: [write_downtime in 7s..14100ms]
-  with-slave: [write_downtime in 3s..7100ms]
+  v4: [write_outage in 3s..7100ms]
+  v5: [write_outage in 7s..14100ms]
+  with-slave: [write_outage in 3s..7100ms]

@@ -12,4 +12,4 @@ faults:
   - {at: 70020ms, duration: 3s, action: kill, selector: namesrv-1}
 expect:
   all:
-    - {check: read_downtime <= 70s, because: "the NameServer's restart, then 30 s each for the registration and the poll"}
+    - {check: read_outage <= 70s, because: "the NameServer's restart, then 30 s each for the registration and the poll"}

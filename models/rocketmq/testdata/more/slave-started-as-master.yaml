@@ -14,6 +14,6 @@ operations:
   - {do: promote-slave, at: 12s, selector: broker-a-1, role: ASYNC_MASTER, took: 1s, systems: [promoted]}
 expect:
   restarted:
-    - {check: write_outage in 7s..15s, because: "a master role forces brokerId 0 (BrokerStartup): the next send finds it in the route"}
+    - {check: writes_stopped in 7s..15s, because: "a master role forces brokerId 0 (BrokerStartup): the next send finds it in the route"}
   promoted:
-    - {check: write_outage in 7s..15s, because: "that is what the operation does"}
+    - {check: writes_stopped in 7s..15s, because: "that is what the operation does"}

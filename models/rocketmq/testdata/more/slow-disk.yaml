@@ -9,5 +9,5 @@ systems:
 faults:
   - {name: slow, at: 10s, duration: 15s, action: disk-slow, selector: primary, latency: 3s}
 expect:
-  async: [write_outage == 0s, read_outage == 0s]
-  flush: [write_outage >= 3s, write_outage <= 15s]
+  async: [writes_stopped == 0s, reads_stopped == 0s]
+  flush: [writes_stopped >= 3s, writes_stopped <= 15s]

@@ -13,11 +13,11 @@ faults:
 expect:
   all: [lost == 0]
   both:
-    - {check: write_outage <= 1s, because: "the other group takes the messages"}
+    - {check: writes_stopped <= 1s, because: "the other group takes the messages"}
   told:
-    - {check: write_outage >= 8s, because: "queues are not copied to the other group"}
+    - {check: writes_stopped >= 8s, because: "queues are not copied to the other group"}
   automatic:
-    - {check: write_outage >= 8s, because: "the group that got the first message created the topic, and the route names no other"}
-    - {check: "read_outage in 1s..60s", because: "consumers hear of a new topic with their next poll of the route"}
+    - {check: writes_stopped >= 8s, because: "the group that got the first message created the topic, and the route names no other"}
+    - {check: "reads_stopped in 1s..60s", because: "consumers hear of a new topic with their next poll of the route"}
   forbidden:
     - {check: acked == 0, because: "there is no template to take a route from"}

@@ -11,4 +11,4 @@ faults:
   - {at: 10s, duration: 70s, action: kill, selector: primary+namesrv-1+namesrv-2}
 expect:
   all:
-    - {check: write_downtime in 30s..61s, because: "the first poll goes to namesrv-2, and the next, 30 s later, to namesrv-3"}
+    - {check: write_outage in 30s..61s, because: "the first poll goes to namesrv-2, and the next, 30 s later, to namesrv-3"}

@@ -10,5 +10,5 @@ faults:
 expect:
   v49:
     - {check: "send_status.FLUSH_SLAVE_TIMEOUT >= 300", because: "the slave's next file is due within 2 s; it connects again and again, so that each send waits 3 s for it"}
-    - {check: write_outage <= 3.3s, because: "no refusal: answers come after slaveTimeout"}
+    - {check: writes_stopped <= 3.3s, because: "no refusal: answers come after slaveTimeout"}
     - lost == 0

@@ -16,16 +16,16 @@ faults:
   - {name: kill, at: 10s..12s, duration: 5s, action: kill, selector: primary}
 expect:
   all:
-    - {check: write_outage in 7.9s..9.5s, because: 5 s down and 3 s of boot; then clients that kept the old route connect at once}
+    - {check: writes_stopped in 7.9s..9.5s, because: 5 s down and 3 s of boot; then clients that kept the old route connect at once}
     - stranded == 0
   v43: [lost == 0, duplicates == 0]
   v49:
     - {check: lost == 0, because: mapped pages belong to the operating system}
-    - {check: read_outage <= 41s, because: "8 s without a broker if a message waited at the kill; 30 s of a pull in vain and a second of the scan are over by then or soon, and the next heartbeat is 30 s later at most"}
+    - {check: reads_stopped <= 41s, because: "8 s without a broker if a message waited at the kill; 30 s of a pull in vain and a second of the scan are over by then or soon, and the next heartbeat is 30 s later at most"}
     - duplicates == 0
   v53:
     - lost == 0
-    - {check: read_outage <= 11s, because: "8 s without a broker if a message waited at the kill; then a retry each second, and a new connection is greeted"}
+    - {check: reads_stopped <= 11s, because: "8 s without a broker if a message waited at the kill; then a retry each second, and a new connection is greeted"}
   pool:
     - {check: lost.process-buffer == lost, because: nothing else is lost with a process}
     - {check: lost <= 60, because: "200 ms x 200/s, and fewer than 16 KiB on top of what is being written"}

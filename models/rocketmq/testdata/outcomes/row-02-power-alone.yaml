@@ -17,7 +17,7 @@ expect:
   all-lost:
     - {check: lost in 1..240, because: "the flusher sleeps 500 ms and a sync takes 2 ms: at most 400/s x 0.5 s, and 16 KiB that it does not flush alone"}
     - lost.unsynced-page-cache == lost
-    - {check: write_outage in 12.9s..19s, because: "5 s down, 5 s for the system, 3 s of boot; a send without an answer ends after 3 s and the next one connects"}
+    - {check: writes_stopped in 12.9s..19s, because: "5 s down, 5 s for the system, 3 s of boot; a send without an answer ends after 3 s and the next one connects"}
   pages-lost:
     - {check: lost <= 240, because: "a hole drops what lies behind it, but nothing before the last flush"}
     - {check: lost.process-buffer == 0, because: the process had handed over all of it}

@@ -14,5 +14,5 @@ faults:
 expect:
   all:
     - {check: lost == 0, because: an answer waits for the disk}
-    - {check: write_outage in 12.9s..19s, because: "5 s down, 5 s for the system, 3 s of boot; then up to two time-outs of 3 s"}
+    - {check: writes_stopped in 12.9s..19s, because: "5 s down, 5 s for the system, 3 s of boot; then up to two time-outs of 3 s"}
     - send_status.FLUSH_DISK_TIMEOUT == 0

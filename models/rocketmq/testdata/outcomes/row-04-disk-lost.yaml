@@ -11,7 +11,7 @@ faults:
   - {name: wipe, at: 14s..16s, duration: 5s, action: wipe, selector: primary}
 expect:
   all:
-    - {check: write_outage in 12.9s..20s, because: "5 s down, 5 s for the system, 3 s of boot; the empty broker makes the topic again with the first send"}
+    - {check: writes_stopped in 12.9s..20s, because: "5 s down, 5 s for the system, 3 s of boot; the empty broker makes the topic again with the first send"}
   late:
     - {check: lost in 1350..1650, because: "everything that was acked before: 100/s for 14 to 16 s"}
     - {check: lost.stranded == 0, because: there was no other copy}

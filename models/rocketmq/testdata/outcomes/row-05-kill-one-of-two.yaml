@@ -12,11 +12,11 @@ faults:
   - {name: kill, at: 10s..12s, duration: 20s, action: kill, selector: primary(a)}
 expect:
   all:
-    - {check: write_outage <= 1s, because: the other group takes what fails at once}
+    - {check: writes_stopped <= 1s, because: the other group takes what fails at once}
     - lost == 0
-    - {check: read_outage <= 1s, because: the other group's queues go on}
+    - {check: reads_stopped <= 1s, because: the other group's queues go on}
     - {check: unknown <= 4, because: at most one send per producer waits on the connection that closes}
   addressed:
-    - {check: write_outage_partial in 22.9s..50s, because: "20 s down and 3 s of boot, then a poll of the route within 30 s if the last one was without the group"}
+    - {check: write_outage in 22.9s..50s, because: "20 s down and 3 s of boot, then a poll of the route within 30 s if the last one was without the group"}
   v53:
     - {check: unknown == 0, because: clients from 5.1.3 on fail such sends at once and try the other group}

@@ -13,15 +13,15 @@ faults:
   - {name: kill, at: 5s..6s, duration: 40s, action: kill, selector: primary}
 expect:
   all:
-    - {check: write_outage in 42.9s..56s, because: "as with 4.9, but 5.3 can register 10 s late"}
+    - {check: writes_stopped in 42.9s..56s, because: "as with 4.9, but 5.3 can register 10 s late"}
     - {check: lost == 0, because: the master kept its log and the slave what it had}
     - {check: elections == 0, because: nobody promotes a slave}
   v49:
-    - {check: write_outage in 42.9s..46s, because: "40 s down and 3 s of boot; without a master in the route each send asks for it anew"}
-    - {check: read_outage <= 33s, because: "the route without the master comes with the poll of every 30 s, then a retry of a second"}
+    - {check: writes_stopped in 42.9s..46s, because: "40 s down and 3 s of boot; without a master in the route each send asks for it anew"}
+    - {check: reads_stopped <= 33s, because: "the route without the master comes with the poll of every 30 s, then a retry of a second"}
   v53:
-    - {check: read_outage in 42s..75s, because: "a 5.x slave refuses pulls without slaveReadEnable (PullMessageProcessor.rejectRequest); back to the master after a poll of at most 30 s"}
+    - {check: reads_stopped in 42s..75s, because: "a 5.x slave refuses pulls without slaveReadEnable (PullMessageProcessor.rejectRequest); back to the master after a poll of at most 30 s"}
   v53-slave-reads:
-    - {check: read_outage <= 33s, because: as with 4.9}
+    - {check: reads_stopped <= 33s, because: as with 4.9}
   v53-quirk-off:
-    - {check: read_outage <= 33s, because: as with 4.9}
+    - {check: reads_stopped <= 33s, because: as with 4.9}

@@ -14,7 +14,7 @@ faults:
 expect:
   all:
     - {check: lost in 1..240, because: "at most 400/s x 0.5 s of unflushed log, and 16 KiB"}
-    - {check: write_outage in 12.9s..19s, because: "5 s down, 5 s for the system, 3 s of boot; sends end after 3 s"}
+    - {check: writes_stopped in 12.9s..19s, because: "5 s down, 5 s for the system, 3 s of boot; sends end after 3 s"}
   sync:
     - {check: stranded == lost, because: "the slave had them before the answer; nobody reads it, and the master never gets them back"}
     - {check: lost.SEND_OK == lost, because: nothing told the producers}

@@ -15,7 +15,7 @@ operations:
   - {name: operator, at: 25s, do: promote-slave, selector: replica, role: ASYNC_MASTER, took: 1s}
 expect:
   all:
-    - {check: write_outage in 13s..55s, because: "the operator acts 10 to 12 s after the crash and the restart takes up to 13 s; a producer may learn of the new master only at its next poll, up to 30 s later"}
+    - {check: writes_stopped in 13s..55s, because: "the operator acts 10 to 12 s after the crash and the restart takes up to 13 s; a producer may learn of the new master only at its next poll, up to 30 s later"}
     - {check: lost <= 70, because: "a caught-up slave is at most 100 ms and the way behind: 500/s x 0.1 s, and what the readers have not seen of it"}
     - {check: lost.stranded == lost, because: "only the dead master's disk has them"}
     - elections == 1

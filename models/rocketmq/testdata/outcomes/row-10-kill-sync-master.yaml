@@ -12,7 +12,7 @@ faults:
 expect:
   all:
     - lost == 0
-    - {check: write_outage in 12.9s..15s, because: "10 s down and 3 s of boot; each send asks for the route"}
+    - {check: writes_stopped in 12.9s..15s, because: "10 s down and 3 s of boot; each send asks for the route"}
     - {check: "send_status.SLAVE_NOT_AVAILABLE >= 1", because: until the slave has connected again nobody is waited for}
   v49:
     - {check: p99 in 2s..3.1s, because: "a connected slave reports for the first time 5 to 6 s after that; sends of these seconds wait 3 s"}

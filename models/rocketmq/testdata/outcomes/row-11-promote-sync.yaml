@@ -16,7 +16,7 @@ expect:
     - {check: lost == 0, because: the slave's memory had every message that was answered SEND_OK}
     - elections == 1
   v43: &promoted
-    - {check: write_outage in 13s..34s, because: "the operator acts 10 to 12 s after the crash and the boot takes 3 s; the route comes with the next poll, within 5 s; time-outs of 3 s"}
+    - {check: writes_stopped in 13s..34s, because: "the operator acts 10 to 12 s after the crash and the boot takes 3 s; the route comes with the next poll, within 5 s; time-outs of 3 s"}
   v49: *promoted
   v53-in-sync-2:
-    - {check: write_outage in 13s..45s, because: "likewise, but 5.x takes up to 12 s to shut down, and can register 10 s late"}
+    - {check: writes_stopped in 13s..45s, because: "likewise, but 5.x takes up to 12 s to shut down, and can register 10 s late"}

@@ -10,10 +10,10 @@ faults:
   - {name: kill, at: 10s..11s, duration: 50s, action: kill, selector: replica}
 expect:
   all:
-    - {check: write_outage == 0s, because: nobody waits for the slave of an ASYNC_MASTER}
+    - {check: writes_stopped == 0s, because: nobody waits for the slave of an ASYNC_MASTER}
     - lost == 0
     - duplicates == 0
   redirected:
-    - {check: read_outage in 300ms..33s, because: "consumers that are behind were sent to the slave; they go back to the master when the route is without it, after a poll of at most 30 s and a retry"}
+    - {check: reads_stopped in 300ms..33s, because: "consumers that are behind were sent to the slave; they go back to the master when the route is without it, after a poll of at most 30 s and a retry"}
   not-redirected:
-    - {check: read_outage == 0s, because: they were at the master}
+    - {check: reads_stopped == 0s, because: they were at the master}

@@ -15,7 +15,7 @@ operations:
   - {at: 42s, do: promote-slave, selector: replica, role: ASYNC_MASTER, took: 1s}
 expect:
   all:
-    - {check: write_outage == 0s, during: slave, because: nobody waits for the slave}
+    - {check: writes_stopped == 0s, during: slave, because: nobody waits for the slave}
   v49:
     - {check: lost in 1200..1400, because: "50/s for the 10 to 11 s before, 6 s down and booting, 10 to 11 s until the first report, but for the newest file of up to 58 messages"}
   v53:

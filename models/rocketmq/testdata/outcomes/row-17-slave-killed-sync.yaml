@@ -12,7 +12,7 @@ faults:
 expect:
   all: [lost == 0]
   one:
-    - {check: write_outage <= 3.2s, because: "slaveTimeout of 3 s for what is in flight, and again from the slave's connection to its first report"}
+    - {check: writes_stopped <= 3.2s, because: "slaveTimeout of 3 s for what is in flight, and again from the slave's connection to its first report"}
     - {check: "send_status.SLAVE_NOT_AVAILABLE in 1700..2900", because: "100/s from the kill until the slave has started (18 s) and connected (up to 11 s)"}
     - {check: duplicates == 0, because: nobody sends again}
   two-groups:

@@ -17,7 +17,7 @@ expect:
     - {check: "send_status.FLUSH_SLAVE_TIMEOUT in 3900..5200", because: "100/s for 43 s and until the slave reports"}
     - {check: "send_status.SLAVE_NOT_AVAILABLE == 0", because: there is no such answer in 5.x}
   default:
-    - {check: write_outage == 0s, because: inSyncReplicas=1 waits for nobody}
+    - {check: writes_stopped == 0s, because: inSyncReplicas=1 waits for nobody}
     - {check: "send_status.FLUSH_SLAVE_TIMEOUT == 0", because: the same}
   quirk-off:
     - {check: "send_status.SLAVE_NOT_AVAILABLE >= 3000", because: "100/s for 43 s"}

@@ -16,4 +16,4 @@ expect:
     - {check: lost <= 16, because: "the old master's tail of 100 ms x 100/s is gone, whether its disk has it or not"}
     - {check: lost.stranded == lost, because: only the old master's disk has it}
     - {check: split_brain == 0s, because: it came back as a slave}
-    - {check: write_outage <= 32s, because: "until the operator has promoted the slave and the route was polled; the return of the old master stops nobody"}
+    - {check: writes_stopped <= 32s, because: "until the operator has promoted the slave and the route was polled; the return of the old master stops nobody"}

@@ -12,6 +12,6 @@ faults:
 expect:
   grown:
     - {check: skipped in 1..170, because: "offsets of a tail of at most 0.5 s x 300/s and 16 KiB are given out again, and the consumer had read them"}
-    - {check: read_outage <= 40s, because: "30 s of a pull in vain and the heartbeat"}
+    - {check: reads_stopped <= 40s, because: "30 s of a pull in vain and the heartbeat"}
   not-grown:
     - {check: skipped in 1..80, because: "the log is still short of the position: the consumer is moved to its end, past what was written since"}

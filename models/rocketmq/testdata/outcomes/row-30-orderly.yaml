@@ -11,6 +11,6 @@ faults:
 expect:
   all: [lost == 0, reordered == 0]
   orderly:
-    - {check: read_outage in 48s..105s, because: "locks are good for 30 s and come from the master alone; it is away for 83 s, and the next renewal is at most 20 s later"}
+    - {check: reads_stopped in 48s..105s, because: "locks are good for 30 s and come from the master alone; it is away for 83 s, and the next renewal is at most 20 s later"}
   quirk-off:
-    - {check: read_outage <= 34s, because: "the slave gives locks too: only the poll of the route takes time"}
+    - {check: reads_stopped <= 34s, because: "the slave gives locks too: only the poll of the route takes time"}

@@ -15,6 +15,6 @@ expect:
     - lost == 0
     - {check: duplicates <= 140, because: "5 s of progress that was not committed, at 10/s of each queue, when it goes and when it returns"}
   crash:
-    - {check: read_outage_partial <= 1s, because: a closed connection makes the broker tell the group at once}
+    - {check: read_outage <= 1s, because: a closed connection makes the broker tell the group at once}
   silence:
-    - {check: read_outage_partial in 85s..135s, because: "the broker drops a client 120 s after its last heartbeat, which is up to 30 s old, with a look each 10 s"}
+    - {check: read_outage in 85s..135s, because: "the broker drops a client 120 s after its last heartbeat, which is up to 30 s old, with a look each 10 s"}

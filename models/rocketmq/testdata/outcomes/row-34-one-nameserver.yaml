@@ -11,7 +11,7 @@ faults:
   - {name: dead, at: 5s..30s, duration: 40s, action: power-loss, selector: namesrv-1, }
 expect:
   all:
-    - {check: write_outage == 0s, because: routes are cached and the other one answers}
-    - read_outage == 0s
+    - {check: writes_stopped == 0s, because: routes are cached and the other one answers}
+    - reads_stopped == 0s
     - lost == 0
     - unknown == 0

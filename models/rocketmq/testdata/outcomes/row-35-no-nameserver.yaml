@@ -10,6 +10,6 @@ faults:
   - {name: master, at: 10s, duration: 50s, action: kill, selector: primary(a)}
 expect:
   v49:
-    - {check: write_outage <= 1s, because: "the route stays as it was; each send to the dead group fails at once and is tried on the other"}
-    - {check: read_outage_partial >= 50s, because: "the dead master is never taken out of the route, so that nobody reads from its slave"}
+    - {check: writes_stopped <= 1s, because: "the route stays as it was; each send to the dead group fails at once and is tried on the other"}
+    - {check: read_outage >= 50s, because: "the dead master is never taken out of the route, so that nobody reads from its slave"}
     - lost == 0

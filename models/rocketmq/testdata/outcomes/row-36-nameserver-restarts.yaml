@@ -10,7 +10,7 @@ faults:
   - {name: names, at: 10s..40s, duration: 2s, action: kill, selector: namesrv-1}
 expect:
   v49:
-    - {check: write_outage <= 1s, because: "a route without a group makes producers skip it, one without any is not taken over"}
-    - {check: read_outage_partial <= 85s, because: "a partial route for at most 30 s, 30 s to the next poll, 20 s to the next rebalance"}
+    - {check: writes_stopped <= 1s, because: "a route without a group makes producers skip it, one without any is not taken over"}
+    - {check: read_outage <= 85s, because: "a partial route for at most 30 s, 30 s to the next poll, 20 s to the next rebalance"}
     - {check: duplicates <= 400, because: "queues that are given up and taken again go back to the last commit, 5 s at 12/s each"}
     - lost == 0

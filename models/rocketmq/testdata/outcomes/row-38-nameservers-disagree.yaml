@@ -9,5 +9,5 @@ faults:
   - {name: cut, at: 5s, duration: 240s, action: partition, between: [broker-a-0, namesrv-2]}
 expect:
   v49:
-    - {check: read_outage_partial in 60s..260s, because: "one consumer divides four queues, the other two: from the expiry after 90 to 120 s and the poll of 30 s until the heal one queue has no owner"}
+    - {check: read_outage in 60s..260s, because: "one consumer divides four queues, the other two: from the expiry after 90 to 120 s and the poll of 30 s until the heal one queue has no owner"}
     - {check: lost == 0, because: the messages wait}

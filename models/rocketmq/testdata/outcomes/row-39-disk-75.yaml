@@ -13,7 +13,7 @@ faults:
   - {name: fuller-than-85, at: 70s, duration: 40s, action: disk-full, fill: 87%, selector: primary, systems: [forced, not-forced]}
 expect:
   all:
-    - {check: write_outage == 0s, because: sends are refused above 90 % only}
+    - {check: writes_stopped == 0s, because: sends are refused above 90 % only}
     - lost.retention == lost
   expired:
     - {check: lost in 200..4800, because: "files of 230 messages go at any hour of the day when they are older than fileReservedTime, read or not, ten each 10 s, but for the last one"}

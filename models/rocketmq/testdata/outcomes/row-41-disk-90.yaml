@@ -15,14 +15,14 @@ faults:
 expect:
   all: [lost == 0]
   v43:
-    - {check: write_outage in 20s..51s, because: "noticed within 10 s; the flag ends at 85 %, which the disk is above until 111 s but for one second, and each look is 10 s after the last"}
+    - {check: writes_stopped in 20s..51s, because: "noticed within 10 s; the flag ends at 85 %, which the disk is above until 111 s but for one second, and each look is 10 s after the last"}
     - rejected >= 500
   v49:
-    - {check: write_outage in 10s..31s, because: "a check of its own each 10 s sets the flag above 90 % and clears it at 90 %"}
+    - {check: writes_stopped in 10s..31s, because: "a check of its own each 10 s sets the flag above 90 % and clears it at 90 %"}
     - rejected >= 500
   v53:
-    - {check: write_outage in 20s..51s, because: "as with 4.3: the cleaning task alone looks at the disk"}
+    - {check: writes_stopped in 20s..51s, because: "as with 4.3: the cleaning task alone looks at the disk"}
     - rejected >= 500
   two-groups:
-    - {check: write_outage <= 1s, because: SERVICE_NOT_AVAILABLE is tried on the other group}
+    - {check: writes_stopped <= 1s, because: SERVICE_NOT_AVAILABLE is tried on the other group}
     - rejected == 0

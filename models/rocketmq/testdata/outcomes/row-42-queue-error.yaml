@@ -15,9 +15,9 @@ expect:
   all:
     - lost == 0
   long:
-    - {check: write_outage in 31s..42s, because: "the queue's next file of 100 entries is due within 2 s; 30 tries a second apart, then LOGICS_QUEUE_ERROR until the restart at 70 s, 4 to 6 s of shutdown and 3 s of boot"}
-    - {check: read_outage in 50s..95s, because: "what is not dispatched is invisible until the restart; clients greet the broker within 30 s of it"}
+    - {check: writes_stopped in 31s..42s, because: "the queue's next file of 100 entries is due within 2 s; 30 tries a second apart, then LOGICS_QUEUE_ERROR until the restart at 70 s, 4 to 6 s of shutdown and 3 s of boot"}
+    - {check: reads_stopped in 50s..95s, because: "what is not dispatched is invisible until the restart; clients greet the broker within 30 s of it"}
     - rejected >= 1000
   short:
     - {check: rejected <= 500, because: "the queue could be written again before the 30th try, so only the restart rejects sends"}
-    - {check: read_outage in 18s..40s, because: "nothing is dispatched meanwhile"}
+    - {check: reads_stopped in 18s..40s, because: "nothing is dispatched meanwhile"}

@@ -17,8 +17,8 @@ expect:
     - elections >= 1
     - split_brain == 0s
   killed:
-    - {check: write_outage in 4.3s..38s, because: "4 to 6 s without a heartbeat, a lost round in the old term, 0.3 to 1 s, then up to 30 s until clients poll the route"}
+    - {check: writes_stopped in 4.3s..38s, because: "4 to 6 s without a heartbeat, a lost round in the old term, 0.3 to 1 s, then up to 30 s until clients poll the route"}
   killed53:
-    - write_outage in 4.3s..38s
+    - writes_stopped in 4.3s..38s
   powerless:
-    - {check: write_outage in 6.3s..41s, because: "the round in the old term waits 2 to 3 s for the silent leader"}
+    - {check: writes_stopped in 6.3s..41s, because: "the round in the old term waits 2 to 3 s for the silent leader"}

@@ -14,5 +14,5 @@ expect:
     - lost == 0
     - {check: split_brain == 0s, because: "a leader without a majority acknowledges nothing"}
     - elections >= 1
-    - {check: write_outage in 6s..41s, because: "the old leader answers SYSTEM_ERROR after 2.5 s and steps down 4 to 8 s after the cut; the new one waits for the polls of clients"}
+    - {check: writes_stopped in 6s..41s, because: "the old leader answers SYSTEM_ERROR after 2.5 s and steps down 4 to 8 s after the cut; the new one waits for the polls of clients"}
     - unknown >= 1

@@ -12,5 +12,5 @@ faults:
 expect:
   all:
     - lost == 0
-    - {check: write_outage in 19s..62s, because: "no majority for 20 s and the boots; the leader steps down after 6 s without answers, so that the group elects again and clients poll the route"}
+    - {check: writes_stopped in 19s..62s, because: "no majority for 20 s and the boots; the leader steps down after 6 s without answers, so that the group elects again and clients poll the route"}
     - delivered >= acked

@@ -12,4 +12,4 @@ expect:
   v49:
     - {check: lost <= 40, because: "answers come from the page caches; what no member had flushed, within 10 ms and a sync, is gone: at 500 messages a second fewer than 10"}
     - {check: lost == lost.unsynced-page-cache, because: nothing else is lost}
-    - {check: write_outage in 10s..60s, because: "boot, election, and the polls of clients"}
+    - {check: writes_stopped in 10s..60s, because: "boot, election, and the polls of clients"}

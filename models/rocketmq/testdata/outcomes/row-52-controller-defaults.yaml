@@ -16,6 +16,6 @@ expect:
     - {check: violations == 0, because: nothing waits for a slave}
     - {check: lost <= 400, because: "a slave that has caught up is at most 100 ms behind"}
   killed:
-    - {check: write_outage <= 31s, because: "the connection closes, a member of the SyncStateSet is elected at once; clients poll the route"}
+    - {check: writes_stopped <= 31s, because: "the connection closes, a member of the SyncStateSet is elected at once; clients poll the route"}
   silent:
-    - {check: write_outage in 5s..47s, because: "10 s without a heartbeat and a scan each 5 s, then the route"}
+    - {check: writes_stopped in 5s..47s, because: "10 s without a heartbeat and a scan each 5 s, then the route"}

@@ -16,6 +16,6 @@ expect:
     - elections == 1
     - split_brain == 0s
   killed:
-    - {check: write_outage in 5s..46s, because: "the new SyncStateSet is the new master alone, and two are wanted: a slave learns its address with its next registration, up to 30 s later, connects within 5 s and reports after 5 to 6 s"}
+    - {check: writes_stopped in 5s..46s, because: "the new SyncStateSet is the new master alone, and two are wanted: a slave learns its address with its next registration, up to 30 s later, connects within 5 s and reports after 5 to 6 s"}
   powerless:
-    - {check: write_outage in 10s..61s, because: "the same 10 to 15 s later"}
+    - {check: writes_stopped in 10s..61s, because: "the same 10 to 15 s later"}

@@ -17,9 +17,9 @@ expect:
     - elections == 0
   silent:
     - {check: send_status.FLUSH_SLAVE_TIMEOUT in 1200..2200, because: "sends wait 3 s in vain until the slave has not had everything for 15 s, looked at each 5 s"}
-    - write_served >= 65%
+    - write_availability >= 65%
   killed:
     - {check: send_status.FLUSH_SLAVE_TIMEOUT == 0, because: "the connection closes, and the set is the master alone"}
-    - write_served >= 99%
+    - write_availability >= 99%
   two-wanted:
-    - {check: write_outage in 40s..90s, because: "a set of one is refused until the slave is back"}
+    - {check: writes_stopped in 40s..90s, because: "a set of one is refused until the slave is back"}

@@ -13,8 +13,8 @@ faults:
 expect:
   clean:
     - {check: lost == 0, because: "the slave is not in the set: nobody is master until the old one is back"}
-    - {check: write_outage in 40s..80s, because: "40 s, its start, and the poll of the route"}
+    - {check: writes_stopped in 40s..80s, because: "40 s, its start, and the poll of the route"}
   unclean:
     - {check: elections >= 1, because: "the slave is elected all the same"}
     - {check: lost >= 2000, because: "it misses what was sent in the 35 s since it was cut off"}
-    - write_outage <= 31s
+    - writes_stopped <= 31s

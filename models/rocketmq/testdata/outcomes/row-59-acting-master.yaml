@@ -16,7 +16,7 @@ expect:
     - lost == 0
     - {check: elections == 0, because: nobody is promoted}
   acting:
-    - {check: write_outage in 60s..100s, because: "the group has no write permission until its master is back; it registers when a slave is connected and its offsets are taken back, and clients poll"}
+    - {check: writes_stopped in 60s..100s, because: "the group has no write permission until its master is back; it registers when a slave is connected and its offsets are taken back, and clients poll"}
     - {check: duplicates <= 40, because: "the master takes over the offsets that the slave was told"}
   silent:
-    - write_outage in 55s..100s
+    - writes_stopped in 55s..100s

@@ -15,11 +15,11 @@ faults:
 expect:
   all: [lost == 0, elections == 0]
   async:
-    - {check: write_outage == 0s, because: "the other group's master does not wait for its slave, and producers leave the group without a master"}
+    - {check: writes_stopped == 0s, because: "the other group's master does not wait for its slave, and producers leave the group without a master"}
     - {check: "send_status.FLUSH_SLAVE_TIMEOUT == 0", because: the same}
   sync:
-    - {check: write_outage in 2.9s..3.5s, because: "slaveTimeout of the first send to the group whose slave is gone, which is the only one with a master"}
+    - {check: writes_stopped in 2.9s..3.5s, because: "slaveTimeout of the first send to the group whose slave is gone, which is the only one with a master"}
     - {check: "send_status.FLUSH_SLAVE_TIMEOUT in 1900..3100", because: "50/s for 43 s of absence and until the slave has reported, which a late registration delays by 10 s; row 19"}
   acting:
-    - {check: write_outage in 43s..65s, because: "one group has an acting master only, the other's refuses with one replica in sync (IN_SYNC_REPLICAS_NOT_ENOUGH) until its slave is back, which can register 10 s late"}
+    - {check: writes_stopped in 43s..65s, because: "one group has an acting master only, the other's refuses with one replica in sync (IN_SYNC_REPLICAS_NOT_ENOUGH) until its slave is back, which can register 10 s late"}
     - {check: "send_status.FLUSH_SLAVE_TIMEOUT == 0", because: refused before the append}

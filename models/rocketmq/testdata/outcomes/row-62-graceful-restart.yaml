@@ -13,6 +13,6 @@ faults:
   - {name: stop, at: 10s..12s, duration: 10s, action: stop, selector: primary}
 expect:
   all:
-    - {check: write_outage in 12.9s..20s, because: "10 s down and 3 s of boot; clients ask for a route with every send, or keep the old one and connect"}
+    - {check: writes_stopped in 12.9s..20s, because: "10 s down and 3 s of boot; clients ask for a route with every send, or keep the old one and connect"}
     - {check: lost == 0, because: everything was flushed}
     - {check: duplicates == 0, because: progress was written}

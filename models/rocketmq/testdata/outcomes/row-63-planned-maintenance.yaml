@@ -13,7 +13,7 @@ faults:
   - {name: stop, at: 40s, duration: 15s, action: stop, selector: primary(a)}
 expect:
   all:
-    - {check: write_outage == 0s, because: the other group takes the messages}
+    - {check: writes_stopped == 0s, because: the other group takes the messages}
     - lost == 0
   planned:
     - {check: max <= 20ms, because: "no producer has a queue of that group 30 s later, so that no send fails and is tried again"}

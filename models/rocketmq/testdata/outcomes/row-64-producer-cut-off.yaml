@@ -10,7 +10,7 @@ faults:
   - {name: cut, at: 10s, duration: 20s, action: partition, selector: producer-0}
 expect:
   v49:
-    - {check: write_outage_partial of producer-0 in 19s..27s, because: "20 s of the cut and a connect of 3 s"}
-    - {check: write_outage_partial of producer-1 == 0s, because: it is not concerned}
+    - {check: write_outage of producer-0 in 19s..27s, because: "20 s of the cut and a connect of 3 s"}
+    - {check: write_outage of producer-1 == 0s, because: it is not concerned}
     - {check: lost == 0, because: nothing was acked}
     - {check: unknown >= 100, because: "50/s time out one after the other, or are refused when there is no connection"}

@@ -10,6 +10,6 @@ faults:
   - {name: kill, at: 20s, duration: 40s, action: kill, selector: primary}
 expect:
   v49:
-    - {check: write_outage in 42.9s..52s, because: "nothing stops before the kill; 40 s down and 3 s of boot, and the old route is still right"}
-    - {check: read_outage >= 40s, because: "the clients never learn that the master is out of the route, so that they do not turn to the slave"}
+    - {check: writes_stopped in 42.9s..52s, because: "nothing stops before the kill; 40 s down and 3 s of boot, and the old route is still right"}
+    - {check: reads_stopped >= 40s, because: "the clients never learn that the master is out of the route, so that they do not turn to the slave"}
     - lost == 0

@@ -10,6 +10,6 @@ faults:
   - {name: rack, at: 5s, duration: 200s, action: power-loss, selector: primary(a)+primary(b)}
 expect:
   v49:
-    - {check: write_outage >= 205s, because: nobody is promoted}
-    - {check: read_outage in 85s..200s, because: "a silent broker leaves the route 90 to 130 s after it went; 30 s to the poll, and a pull that hangs ends after 30 s"}
+    - {check: writes_stopped >= 205s, because: nobody is promoted}
+    - {check: reads_stopped in 85s..200s, because: "a silent broker leaves the route 90 to 130 s after it went; 30 s to the poll, and a pull that hangs ends after 30 s"}
     - {check: lost <= 80, because: "10/s and 16 KiB of unflushed log each, of which the slaves have nearly all"}

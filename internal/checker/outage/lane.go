@@ -1,0 +1,181 @@
+package outage
+
+import (
+	"cmp"
+	"slices"
+	"sort"
+
+	"github.com/mqsim/mqsim/models/workload"
+	"github.com/mqsim/mqsim/sim"
+)
+
+// distantPast lies before every run, and leaves room for differences.
+const distantPast sim.Time = -1 << 61
+
+// lane is the traffic of one client on one partition, of one client, or of everybody.
+// Call serve in order of time, then close, then wait in any order, and then findSpans.
+type lane struct {
+	client int32
+	part   uint32
+	limit  sim.Time
+	load   int // how many messages of the load were meant for it
+
+	last     sim.Time // the latest success
+	consumer int32    // who had it
+	newest   sim.Time // the latest due time among the served messages
+	silences []silence
+
+	// waits are those of late messages, and stored the parts in which a consumer could have had the message.
+	waits, stored []wait
+	spans         []*Span
+}
+
+func newLane(client int32, part uint32, limit sim.Time) lane {
+	return lane{client: client, part: part, limit: limit, last: distantPast, consumer: Nobody, newest: distantPast}
+}
+
+// silence is a time between two successes that is longer than the limit.
+type silence struct {
+	from, to sim.Time
+	newest   sim.Time // that of the lane at from; earlier messages have been overtaken
+	before   int32    // the consumer of the success at from
+	ending   *Message // the success at to; nil if none followed
+}
+
+// wait is a period in which late messages waited without a break.
+type wait struct {
+	from, to sim.Time
+	last     *Message // the one that waited until to
+}
+
+// Span is a period in which one lane was down.
+type Span struct {
+	Client   int32
+	Part     uint32
+	From, To sim.Time
+	// The lane had its last success before it at Worked, and its next one at WorksAgain.
+	Worked, WorksAgain sim.Time
+	// Ending is the success that ended it; nil if its messages were given up or went elsewhere.
+	Ending *Message
+	// HasFailed says that its last message was not served anywhere.
+	HasFailed bool
+	// Unseen is as in Outage.
+	Unseen sim.Time
+
+	hasResumed bool // see Message.Resumed
+}
+
+// IsLast reports whether the lane had no later success.
+func (s *Span) IsLast() bool { return s.WorksAgain == workload.Never }
+
+func (n *lane) serve(m *Message) {
+	if m.End-n.last > n.limit {
+		n.addSilence(m.End, new(*m))
+	}
+	n.last, n.consumer = m.End, m.Consumer
+	n.newest = max(n.newest, m.Due)
+}
+
+func (n *lane) close() { n.addSilence(workload.Never, nil) }
+
+func (n *lane) addSilence(to sim.Time, ending *Message) {
+	n.silences = append(n.silences, silence{from: n.last, to: to, newest: n.newest, before: n.consumer, ending: ending})
+}
+
+// findSilence returns the first silence that ends after an instant.
+func (n *lane) findSilence(t sim.Time) int {
+	return sort.Search(len(n.silences), func(i int) bool { return n.silences[i].to > t })
+}
+
+// wait enters a late message, if it has met a silence. It waits no longer once a later message has been served.
+func (n *lane) wait(m *Message) {
+	w := wait{from: m.Since, to: m.End, last: m}
+	if n.part != Anywhere {
+		w.from = m.Sent
+	}
+	first := n.findSilence(w.from)
+	rest := n.silences[first:]
+	end := sort.Search(len(rest), func(i int) bool { return rest[i].newest > m.Due || rest[i].from > m.End })
+	if end == 0 {
+		return
+	}
+
+	w.to = min(w.to, rest[end-1].to)
+	n.waits = append(n.waits, w)
+	if from := max(w.from, m.Stored); from < w.to {
+		n.stored = append(n.stored, wait{from: from, to: w.to})
+	}
+}
+
+// unite joins the waits that touch, and those between which isBridged holds.
+func unite(waits []wait, isBridged func(from, to sim.Time) bool) (united []wait) {
+	slices.SortFunc(waits, func(a, b wait) int { return cmp.Compare(a.from, b.from) })
+	for _, w := range waits {
+		last := len(united) - 1
+		switch {
+		case last < 0 || (w.from > united[last].to && !isBridged(united[last].to, w.from)):
+			united = append(united, w)
+		case w.to > united[last].to:
+			united[last].to, united[last].last = w.to, w.last
+		}
+	}
+	return united
+}
+
+// findSpans keeps the parts of the waits that lie in one silence and are longer than the limit. A break of up to longestBreak
+// does not end a wait.
+func (n *lane) findSpans(t *Traffic, longestBreak sim.Time) {
+	n.stored = unite(n.stored, func(_, _ sim.Time) bool { return false })
+	waits := unite(n.waits, func(from, to sim.Time) bool {
+		isSilent := n.silences[n.findSilence(to)].from < from
+		return isSilent && to-from <= longestBreak
+	})
+
+	for _, w := range waits {
+		for i := n.findSilence(w.from); i < len(n.silences) && n.silences[i].from <= w.to; i++ {
+			s := &n.silences[i]
+			span := Span{Client: n.client, Part: n.part, From: max(s.from, w.from), Worked: s.from, WorksAgain: s.to}
+			if s.to-n.limit <= w.to { // a success ends it, also one that follows the last failure closely
+				span.To, span.Ending = s.to, s.ending
+			} else {
+				span.To, span.HasFailed = w.to, !w.last.Served
+				span.hasResumed = w.last.Resumed
+			}
+			if span.To-span.From-n.measureOwnTime(t, s, &span) > n.limit {
+				n.spans = append(n.spans, new(span))
+			}
+		}
+	}
+	n.waits, n.stored = nil, nil
+}
+
+// measureOwnTime returns how much of a span was spent on its own work by the consumer that had the lane before or after it.
+// Only the time counts in which it could have had a message.
+func (n *lane) measureOwnTime(t *Traffic, s *silence, span *Span) sim.Time {
+	i := sort.Search(len(n.stored), func(i int) bool { return n.stored[i].to > span.From })
+	if t.OwnTime == nil || i == len(n.stored) || n.stored[i].from >= span.To {
+		return 0
+	}
+
+	from := max(span.From, n.stored[i].from)
+	own := t.OwnTime(n.client, s.before, n.part, from, span.To)
+	if s.ending != nil {
+		own = max(own, t.OwnTime(n.client, s.ending.Consumer, n.part, from, span.To))
+	}
+	return own
+}
+
+// measureSilenceAfter returns the time from an instant to the next success; 0 if that is within the limit.
+func (n *lane) measureSilenceAfter(t sim.Time) sim.Time {
+	s := &n.silences[n.findSilence(t)]
+	if s.from > t || s.to-n.limit <= t {
+		return 0
+	}
+	return extend(-t, s.to)
+}
+
+// spansWithin returns the spans that touch a period.
+func (n *lane) spansWithin(from, to sim.Time) []*Span {
+	rest := n.spans[sort.Search(len(n.spans), func(i int) bool { return n.spans[i].To >= from }):]
+	return rest[:sort.Search(len(rest), func(i int) bool { return rest[i].From > to })]
+}

@@ -1,0 +1,358 @@
+// Package outage has the one rule for availability and downtime, as docs/reference/metrics.md states it. It knows messages
+// and clients, but no history, broker or fault.
+//
+// A pass over the successes finds the silences of each lane, and only late messages are kept and matched against those.
+// The time is therefore linear in the messages, apart from a binary search for each late one.
+package outage
+
+import (
+	"cmp"
+	"iter"
+	"maps"
+	"slices"
+	"sort"
+
+	"github.com/mqsim/mqsim/models/workload"
+	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/sim"
+)
+
+// Anywhere stands for an unknown partition, and for all partitions of a client together.
+const Anywhere = workload.NoPart
+
+// Nobody stands for an unknown consumer, and for all clients together.
+const Nobody = -1
+
+// Message is a message as one client awaits it.
+type Message struct {
+	ID sim.MsgID
+	// Due is its place in the schedule, and Weight is its part of the load. A backlog weighs nothing.
+	Due    sim.Time
+	Weight int64
+	// It waits from Since until it is served or given up at End. Sent is when it began to wait on its partition.
+	Since, Sent, End sim.Time
+	// Stored is from when on a consumer could have had it, so that the consumer's own time does not count; workload.Never if never.
+	Stored sim.Time
+	// Client is the producer or the subscriber, and Consumer the member of the latter that processed it.
+	Client, Consumer int32
+	// Part is the partition of its first attempt, and ServedBy that of its success.
+	Part, ServedBy uint32
+	Served         bool
+	// Resumed says of one that was not served that its client is known to have worked again at End.
+	Resumed bool
+}
+
+// Traffic is all that the rule reads of writes or of reads.
+type Traffic struct {
+	// Messages yields the served messages in order of their End, and the others in any order. It may reuse the pointer.
+	Messages iter.Seq[*Message]
+	SLO      sim.Time
+	// Delays are the waits that each client asks for, such as linger.ms.
+	Delays []sim.Time
+	// An outage counts if it outlasts Warmup, and has lasted for the SLO by LoadEnd. After the load, no later message could overtake
+	// one that is stuck, so that a working partition would seem to be down.
+	Warmup, LoadEnd sim.Time
+	// OwnTime, if set, returns how much of a wait for a partition a subscriber's consumer has spent on its own work.
+	// For the partition Anywhere it does not ask whether the consumer could have read.
+	OwnTime func(client, consumer int32, part uint32, from, to sim.Time) sim.Time
+}
+
+// Limit returns how long a message of a client may wait.
+func (t *Traffic) Limit(client int32) sim.Time { return t.SLO + t.Delays[client] }
+
+// Late is a message that was not served within its limit, if own time is included.
+type Late struct {
+	Message
+	// Overtaken says that its lane had served a message which was due a whole limit later.
+	Overtaken bool
+}
+
+// Outage is a period in which some lane was down.
+type Outage struct {
+	From, To sim.Time
+	// Unseen is how much longer it may have lasted, because nothing was due. It is workload.Never if no success ended it.
+	Unseen sim.Time
+	Spans  []*Span
+}
+
+// IsOpen reports whether no success ended the outage.
+func (o *Outage) IsOpen() bool { return o.Unseen == workload.Never }
+
+// FindEnding returns the success that ended the outage, or nil.
+func (o *Outage) FindEnding() *Message {
+	for _, s := range o.Spans {
+		if s.To == o.To && s.Ending != nil {
+			return s.Ending
+		}
+	}
+	return nil
+}
+
+// Figures are what the rule finds.
+type Figures struct {
+	Traffic
+	// Outages are those of any client on any partition, and Stops those of all of them together. Both are in order of time.
+	Outages, Stops []Outage
+	Late           []Late
+
+	everybody lane
+	clients   []client
+	lanes     []*lane
+	found     [3]*lane // see lanesOf
+}
+
+// client has the lanes of one producer or subscriber.
+type client struct {
+	anywhere *lane
+	byPart   map[uint32]*lane
+}
+
+// Measure applies the rule. It reports each message of the load to count, if that is set. The availability of any period follows from those.
+func Measure(t Traffic, count func(due sim.Time, weight int64, isInTime bool)) *Figures {
+	f := &Figures{Traffic: t, clients: make([]client, len(t.Delays))}
+	f.everybody = newLane(Nobody, Anywhere, t.SLO+slices.Max(append(slices.Clone(t.Delays), 0)))
+	for m := range t.Messages {
+		isLate := f.add(m)
+		if !isLate && count != nil {
+			count(m.Due, m.Weight, true)
+		}
+	}
+
+	if len(f.Late) > 0 {
+		f.findOutages()
+	}
+	for i := 0; count != nil && i < len(f.Late); i++ {
+		m := &f.Late[i].Message
+		count(m.Due, m.Weight, f.isExcused(m))
+	}
+	return f
+}
+
+// add enters a message in its lanes, and keeps it if it is late.
+func (f *Figures) add(m *Message) (isLate bool) {
+	lanes, limit := f.lanesOf(m, m.Part), f.Limit(m.Client)
+	isLate = !m.Served || m.End-m.Since > limit
+	if isLate {
+		f.Late = append(f.Late, Late{Message: *m, Overtaken: lanes[len(lanes)-1].newest > m.Due+limit})
+	}
+	if m.Weight > 0 {
+		for _, n := range lanes {
+			n.load++
+		}
+	}
+
+	if m.Served {
+		if m.ServedBy != m.Part {
+			lanes = f.lanesOf(m, m.ServedBy)
+		}
+		for _, n := range lanes {
+			n.serve(m)
+		}
+	}
+	return isLate
+}
+
+// isExcused reports whether a late message was served in time if the own time of its consumer is left out. While its partition is
+// down, no time is the consumer's own.
+func (f *Figures) isExcused(m *Message) bool {
+	limit, stored := f.Limit(m.Client), max(m.Since, m.Stored)
+	if !m.Served || f.OwnTime == nil || stored >= m.End || m.End-m.Since-f.OwnTime(m.Client, m.Consumer, Anywhere, stored, m.End) > limit {
+		return false
+	}
+
+	var down sim.Time
+	for _, s := range f.laneOf(m.Client, m.Part).spansWithin(m.Since, m.End) {
+		down += min(s.To, m.End) - max(s.From, m.Since)
+		if down > limit {
+			return false
+		}
+	}
+	return true
+}
+
+// laneOf returns the lane of a client on a partition, or on all of them.
+func (f *Figures) laneOf(owner int32, part uint32) *lane {
+	c := &f.clients[owner]
+	if c.anywhere == nil {
+		c.anywhere, c.byPart = f.addLane(owner, Anywhere), map[uint32]*lane{}
+	}
+	if part == Anywhere {
+		return c.anywhere
+	}
+
+	n := c.byPart[part]
+	if n == nil {
+		n = f.addLane(owner, part)
+		c.byPart[part] = n
+	}
+	return n
+}
+
+func (f *Figures) addLane(owner int32, part uint32) *lane {
+	n := new(newLane(owner, part, f.Limit(owner)))
+	f.lanes = append(f.lanes, n)
+	return n
+}
+
+// lanesOf returns the lanes to which a message on a partition belongs: everybody's, its client's, and that on the partition if it is known.
+// The list is valid until the next call.
+func (f *Figures) lanesOf(m *Message, part uint32) []*lane {
+	own := f.laneOf(m.Client, part)
+	f.found = [3]*lane{&f.everybody, f.clients[m.Client].anywhere, own}
+	if part == Anywhere {
+		return f.found[:2]
+	}
+	return f.found[:]
+}
+
+func (f *Figures) findOutages() {
+	all := append(slices.Clone(f.lanes), &f.everybody)
+	for _, n := range all {
+		n.close()
+	}
+	for i := range f.Late {
+		m := &f.Late[i].Message
+		for _, n := range f.lanesOf(m, m.Part) {
+			n.wait(m)
+		}
+	}
+
+	var spans []*Span
+	for _, n := range all {
+		n.findSpans(&f.Traffic, f.findLongestBreak(n))
+		for _, s := range n.spans {
+			s.Unseen = f.measureUnseen(s)
+		}
+		spans = append(spans, n.spans...)
+	}
+	isOutside := func(o Outage) bool { return o.To <= f.Warmup || o.From+f.SLO >= f.LoadEnd }
+	f.Outages = slices.DeleteFunc(f.join(spans), isOutside)
+	f.Stops = slices.DeleteFunc(f.join(f.everybody.spans), isOutside)
+
+	counts := map[*Span]bool{}
+	for _, o := range f.Outages {
+		for _, s := range o.Spans {
+			counts[s] = true
+		}
+	}
+	for _, n := range all {
+		n.spans = slices.DeleteFunc(n.spans, func(s *Span) bool { return !counts[s] })
+	}
+}
+
+// findLongestBreak returns how far apart two failures can be and still show that a lane was down between them: twice the usual time
+// between two of its messages. After a longer break, its client has paused or has avoided the partition.
+func (f *Figures) findLongestBreak(n *lane) sim.Time {
+	load, partitions := n.load, 1
+	if n.part != Anywhere {
+		c := &f.clients[n.client]
+		load, partitions = c.anywhere.load, len(c.byPart)
+	}
+	return max(n.limit, 2*f.LoadEnd/sim.Time(max(load, 1))*sim.Time(partitions))
+}
+
+// measureUnseen returns for how long after a span nothing shows that its client worked again.
+func (f *Figures) measureUnseen(s *Span) sim.Time {
+	n := &f.everybody
+	if s.Client != Nobody {
+		n = f.clients[s.Client].anywhere
+	}
+
+	switch {
+	case s.Ending != nil || s.hasResumed:
+		return 0
+	case s.IsLast() && s.To+n.limit >= f.LoadEnd:
+		return workload.Never
+	}
+	return n.measureSilenceAfter(s.To)
+}
+
+// join returns the outages that some spans form. A break that is shorter than the SLO does not end one.
+func (f *Figures) join(spans []*Span) (list []Outage) {
+	for _, s := range slices.SortedStableFunc(slices.Values(spans), func(a, b *Span) int { return cmp.Compare(a.From, b.From) }) {
+		if len(list) == 0 || s.From-list[len(list)-1].To >= f.SLO {
+			list = append(list, Outage{From: max(s.From, 0), To: s.To})
+		}
+		list[len(list)-1].Add(s)
+	}
+	return list
+}
+
+// Add makes a span part of the outage.
+func (o *Outage) Add(s *Span) {
+	latest := max(extend(o.To, o.Unseen), extend(s.To, s.Unseen))
+	o.From, o.To = min(o.From, max(s.From, 0)), max(o.To, s.To)
+	o.Unseen = extend(-o.To, latest)
+	o.Spans = append(o.Spans, s)
+}
+
+// extend adds a length that may be endless.
+func extend(t, length sim.Time) sim.Time {
+	if length == workload.Never {
+		return length
+	}
+	return t + length
+}
+
+// FindHolders returns the first and the last span in which a message waited, on its partition or for all of its client's traffic.
+// Both are nil if it waited in none.
+func (f *Figures) FindHolders(m *Message) (first, last *Span) {
+	for _, n := range f.lanesOf(m, m.Part)[1:] {
+		within := n.spansWithin(m.Since, m.End)
+		if len(within) == 0 {
+			continue
+		}
+		if first == nil || within[0].From < first.From {
+			first = within[0]
+		}
+		if end := within[len(within)-1]; last == nil || end.To > last.To {
+			last = end
+		}
+	}
+	return first, last
+}
+
+// MeasureShares returns, for each of the Outages, the percentage of the load in it that was due where its client was down.
+func (f *Figures) MeasureShares() []result.Number {
+	if len(f.Outages) == 0 {
+		return nil
+	}
+
+	load, hit := make([]int64, len(f.Outages)), make([]int64, len(f.Outages))
+	for m := range f.Messages {
+		i := sort.Search(len(f.Outages), func(i int) bool { return f.Outages[i].To > m.Due })
+		if i == len(f.Outages) || m.Due < f.Outages[i].From {
+			continue
+		}
+		load[i] += m.Weight
+		if slices.ContainsFunc(f.lanesOf(m, m.Part), func(n *lane) bool { return len(n.spansWithin(m.Due, m.Due)) > 0 }) {
+			hit[i] += m.Weight
+		}
+	}
+
+	shares := make([]result.Number, len(load))
+	for i := range shares {
+		shares[i] = result.Percent(hit[i], max(load[i], 1))
+	}
+	return shares
+}
+
+// ListByLane returns the outages of each client on each partition, and then those of each client as a whole.
+func (f *Figures) ListByLane() (onPartitions, ofClients []Outage) {
+	for _, n := range f.lanes {
+		if n.part == Anywhere {
+			ofClients = append(ofClients, f.join(n.spans)...)
+		} else {
+			onPartitions = append(onPartitions, f.join(n.spans)...)
+		}
+	}
+	return onPartitions, ofClients
+}
+
+// HasTraffic reports whether a client has awaited or received any message.
+func (f *Figures) HasTraffic(client int32) bool { return f.clients[client].anywhere != nil }
+
+// ListPartitions returns those on which it has, in their order.
+func (f *Figures) ListPartitions(client int32) []uint32 {
+	return slices.Sorted(maps.Keys(f.clients[client].byPart)) //mqsim:unordered they are sorted
+}
