@@ -170,7 +170,7 @@ func (d *judged) selectReplays(c *result.Case) (replays []*judged) {
 	inCell := own.Seed
 	if c != nil && c.Show == result.ShowDowntime && len(findings) > 0 {
 		worst := impact.FindMostDown(own.WithOtherSeeds())
-		if impact.Exceeds(impact.MeasureDowntime(worst).Longest.Length, impact.MeasureDowntime(&own).Longest.Length) {
+		if impact.Exceeds(impact.MeasureDowntime(worst).Total, impact.MeasureDowntime(&own).Total) {
 			inCell = worst.Seed
 		}
 	}

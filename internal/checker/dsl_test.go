@@ -19,7 +19,7 @@ import (
 // story is a hand-written history. One line is one fact:
 //
 //	window 0s 10s 12s                   warmup, duration, end of the drain
-//	threshold 200ms | slo 1s
+//	slo 1s
 //	stream t0 2 size=1000               partitions t0-0, t0-1; size=BYTES
 //	stream t0 parts=a/t0-0,b/t0-0       partitions by name
 //	producer producer-0 t0 each to=t1
@@ -138,7 +138,7 @@ func tell(t testing.TB, text string) *story {
 	s := &story{statuses: []string{""}}
 	s.causes, s.seen, s.tables = map[sim.MsgID]string{}, map[sim.MsgID][]string{}, map[int][]models.Promise{}
 	s.in.Vanished = map[sim.MsgID]autopsy.Finding{}
-	s.in.OutageThreshold, s.in.SLO = workload.DefaultOutageThreshold, workload.DefaultSLO
+	s.in.SLO = workload.DefaultSLO
 	var lines []string
 	for _, line := range strings.Split(text, "\n") {
 		line, _, _ = strings.Cut(line, " # ")
@@ -190,8 +190,6 @@ func (s *story) frame(t testing.TB, line string) {
 	switch words[0] {
 	case "window":
 		s.in.Warmup, s.in.Duration, s.in.Ended = instant(words[1], 0), instant(words[2], 0), instant(words[3], 0)
-	case "threshold":
-		s.in.OutageThreshold = instant(words[1], 0)
 	case "slo":
 		s.in.SLO = instant(words[1], 0)
 	case "stream":

@@ -101,35 +101,14 @@ func TestWithin(t *testing.T) {
 	}
 }
 
-// TestCatalogue: the judge's list and the result's table name the same metrics with the same units.
-func TestCatalogue(t *testing.T) {
-	table := result.Table()
-	names := metricNames()
-	if len(names) != len(table) {
-		t.Errorf("%d metrics here, %d in the table", len(names), len(table))
-	}
-	for i, m := range catalogue {
-		row, ok := result.LookupMetric(m.Name)
-		switch {
-		case !ok:
-			t.Errorf("%s is not in the table", m.Name)
-		case row.Unit != m.Unit:
-			t.Errorf("%s is in %q here, in %q there", m.Name, m.Unit, row.Unit)
-		case (row.Parts != "") != (m.parts != noParts):
-			t.Errorf("%s: parts %q there, %v here", m.Name, row.Parts, m.parts)
-		case i < len(table) && table[i].Name != m.Name:
-			t.Errorf("%s is number %d here, %s is there", m.Name, i, table[i].Name)
-		}
-	}
-}
-
 // TestMeasuredMetrics: what the catalogue calls phased is measured for phases, the rest is not.
 func TestMeasuredMetrics(t *testing.T) {
 	s := tell(t, "window 0s 2s 3s\nown nacked returned\nfault crash 1s 2s\nsend p0-0 due=0s acked=+1ms part=0\naudit p0-0")
 	j := Judge(&s.in)
 	var r result.Result
 	j.Fill(&r)
-	for _, m := range catalogue {
+	for _, name := range metricNames() {
+		m, _ := lookupMetric(name)
 		if m.parts == statusParts || (m.Model && !m.Phased) {
 			continue
 		}
@@ -150,8 +129,8 @@ func TestMeasuredMetrics(t *testing.T) {
 
 func FuzzParseExpectation(f *testing.F) {
 	for _, seed := range []string{
-		"lost == 0", "failover in 12s..23s", "lost.unreplicated-tail == lost", "write_outage of producer-1 < 500ms",
-		"amplification >= 4 * rabbitmq-classic.amplification", "failover of fault(crash) != 0s", "send_status.SEND_OK > 3",
+		"lost == 0", "write_outage in 12s..23s", "lost.unreplicated-tail == lost", "write_outage of producer-1 < 500ms",
+		"amplification >= 4 * rabbitmq-classic.amplification", "write_outage of fault(crash) != 0s", "send_status.SEND_OK > 3",
 		"write_availability of group(a) >= 99.9%", "disk_bytes < 1.5GiB", "x", "lost = 0", "in in in", " in ..", "p99 < -1.5ms",
 	} {
 		f.Add(seed)
@@ -168,7 +147,7 @@ func FuzzParseExpectation(f *testing.F) {
 		if err != nil || again.String() != e.String() {
 			t.Errorf("%q: its form %q is read as %q, %v", text, e, again, err)
 		}
-		for _, v := range []result.Number{0, 1, hundred, result.Never} {
+		for _, v := range []result.Number{0, 1, result.Int(100), result.Never} {
 			e.eval(func(Ref, string, string) (result.Number, bool, i18n.Text) { return v, true, i18n.Text{} })
 		}
 	})

@@ -11,7 +11,6 @@ import (
 
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/result"
-	"github.com/mqsim/mqsim/sim"
 )
 
 const healthyRun = "window 0s 4s 5s\nsend p0-0..3 due=0s every=1s acked=+1ms part=0\nrecv p0-0..3 at=+4ms part=0\n"
@@ -49,15 +48,14 @@ func TestPartThatDidNotOccurIsZeroUnlessItIsAStatusOfAnotherBroker(t *testing.T)
 }
 
 func TestReadDowntimeIsNotMeasuredForConsumersOfDeadLetters(t *testing.T) {
-	j := Judge(&tell(t, healthyRun).in)
-	why := func(name string) string {
-		delete(j.metrics, name)
-		_, _, why := j.value(Ref{Metric: MetricInfo{Name: name}}, "", "")
+	const run = "window 0s 4s 5s\nstream t0 1\nstream dead 1\nproducer producer-0 t0\nsend p0-0 due=1s acked=+1ms part=0\n"
+	why := func(rest string) string {
+		_, ok, why := Judge(&tell(t, run+rest).in).value(Ref{Metric: MetricInfo{Name: "read_downtime"}}, "", "")
+		require.False(t, ok)
 		return why.En
 	}
-	require.Contains(t, why("read_downtime"), "dead letters")
-	require.Empty(t, why("read_outage"))
-	require.Empty(t, why("read_downtime"), "there are no consumers")
+	require.Contains(t, why("consumer consumer-0 dead g\nrecv p0-0 at=3s part=0"), "dead letters")
+	require.Empty(t, why("no consumer"))
 }
 
 func TestRunWithoutLossHasNoLossTimes(t *testing.T) {
@@ -161,25 +159,11 @@ func TestResultListsWhatWasGivenUpOnlyIfAnythingWas(t *testing.T) {
 	require.Len(t, judgeAll(&tell(t, healthyRun+"send p1-0 due=1s rejected=+1ms part=0").in).GivenUp, 1)
 }
 
-// checkDowntime answers a check of a run whose writes were down for at least 10 s.
-func checkDowntime(t *testing.T, e Expectation, outage result.Incident) result.Expectation {
-	j := Judge(&tell(t, healthyRun+"fault crash 1s 2s").in)
-	j.metrics["write_downtime"] = result.Int(10)
-
-	outage.Side, outage.Kind = result.WriteSide, result.Down
-	outage.To = result.Int(10)
-	j.in.Duration = 100 * sim.Second
-	j.incidents = func() []result.Incident { return []result.Incident{outage} }
-	var r result.Result
-	j.Check(&r, []Expectation{e}, nil, nil)
-	return r.Expectations[0]
-}
-
 func TestLimitOnDowntimeMustHoldHoweverLateItsUnseenEndWas(t *testing.T) {
-	inAPause, open := result.Incident{Quiet: result.Int(5)}, result.Incident{Open: true}
+	const open = "window 0s 100s 100s\nno consumer\nsend p0-0..100 due=1s every=100ms rejected=+0ms part=0\n" // down for 10 s
+	const inAPause = open + "send p0-101 due=16s acked=+0ms part=0"
 	for _, c := range []struct {
-		check           string
-		outage          result.Incident
+		check, run      string
 		pass, isAtLeast bool
 	}{
 		{"write_downtime <= 15s", inAPause, true, false},
@@ -193,7 +177,10 @@ func TestLimitOnDowntimeMustHoldHoweverLateItsUnseenEndWas(t *testing.T) {
 	} {
 		e, err := ParseExpectation(c.check)
 		require.NoError(t, err)
-		got := checkDowntime(t, e, c.outage)
+
+		var r result.Result
+		Judge(&tell(t, c.run).in).Check(&r, []Expectation{e}, nil, nil)
+		got := r.Expectations[0]
 		require.Equal(t, []bool{c.pass, c.isAtLeast}, []bool{got.Pass, strings.HasPrefix(got.Actual, "at least")}, c.check)
 	}
 }
@@ -225,12 +212,12 @@ func TestDowntimeThatHasNotEndedFailsEveryUpperBoundOnIt(t *testing.T) {
 		{"write_downtime < 5m", "recovery", "", false},
 		{"write_downtime < 5m", "", "crash", false},
 		{"write_outage of producer-0 < 5m", "", "", false},
-		{"write_outage_partial < 5m", "", "", false},
+		{"write_outage < 5m", "", "", false},
 		{"write_downtime < 2 * other.write_downtime", "", "", false},
 		{"write_downtime of producer-1 > other.write_downtime", "", "", false},
 		{"write_downtime of producer-0 > 0.5 * other.write_downtime", "", "", false},
 
-		{"write_outage < 5m", "", "", true}, // producer-1 goes on
+		{"writes_stopped < 5m", "", "", true}, // producer-1 goes on
 		{"write_downtime of producer-0 > 1s", "", "", true},
 		{"write_downtime of producer-1 < 1s", "", "", true},
 		{"write_downtime of producer-1 < other.write_downtime", "", "", true},

@@ -9,35 +9,26 @@ import (
 
 // This file migrates the checks that name a metric of a release before 0.9.0.
 
-// metricWord matches a name where a check has a metric: at its start, or on its right side, where a factor and a system may precede it.
-var metricWord = regexp.MustCompile(`(^\s*|[<>=*]\s*(?:[\w.-]+\.)?)([a-z_]+)(\s|[<>=!]|$)`)
+// metricWords match a name where a check has a metric: at its start, and on its right side, where a factor and a system may precede it.
+var metricWords = []*regexp.Regexp{regexp.MustCompile(`^\s*([a-z_]+)(?:[\s<>=!]|$)`), regexp.MustCompile(`[<>=*]\s*(?:[\w.-]+\.)?([a-z_]+)(?:\s|$)`)}
 
 // Migrate returns a check in today's metrics, and the names that it has replaced.
 func Migrate(check string) (migrated string, replaced []string) {
 	migrated = check
-	for {
-		at := findReplaced(migrated)
+	for _, word := range metricWords {
+		at := word.FindStringSubmatchIndex(migrated)
 		if at == nil {
-			break
+			continue
 		}
-		name := migrated[at[0]:at[1]]
-		successor, _ := result.FindSuccessor(name)
-		migrated, replaced = migrated[:at[0]]+successor+migrated[at[1]:], append(replaced, name)
+		name := migrated[at[2]:at[3]]
+		if successor, isGone := result.FindSuccessor(name); isGone {
+			migrated, replaced = migrated[:at[2]]+successor+migrated[at[3]:], append(replaced, name)
+		}
 	}
 	if len(replaced) == 0 || !strings.HasPrefix(strings.TrimSpace(check), replaced[0]) {
 		return migrated, replaced
 	}
 	return migrateBound(replaced[0], migrated), replaced
-}
-
-// findReplaced returns where a check has its first metric that is gone, or nil.
-func findReplaced(check string) []int {
-	for _, m := range metricWord.FindAllStringSubmatchIndex(check, -1) {
-		if _, isGone := result.FindSuccessor(check[m[4]:m[5]]); isGone {
-			return m[4:6]
-		}
-	}
-	return nil
 }
 
 // migrateBound adapts the value of a check whose successor measures something else.

@@ -64,7 +64,7 @@ func (d Downtime) IsStuck() bool { return d.Writes+d.Reads > None }
 
 // Compare orders downtimes from the mildest to the worst.
 func (d Downtime) Compare(o Downtime) int {
-	return cmp.Or(cmp.Compare(d.Writes+d.Reads, o.Writes+o.Reads), d.Longest.Length.Cmp(o.Longest.Length))
+	return cmp.Or(cmp.Compare(d.Writes+d.Reads, o.Writes+o.Reads), d.Total.Cmp(o.Total))
 }
 
 // FindMostDown returns the first of some runs with the worst downtime.

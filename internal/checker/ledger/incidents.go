@@ -170,13 +170,13 @@ func (t *teller) describeOutage(in *incident, o *outage.Outage) {
 	}
 }
 
-// isUnrecovered reports whether a lane was still down when the run ended. For writes, the final sends have tested that, if there were any.
+// isUnrecovered reports whether a lane was still down when the run ended.
 func (t *teller) isUnrecovered(s *outage.Span) bool {
 	if !s.IsLast() || !s.HasFailed {
 		return false
 	}
-	if t.side == result.WriteSide && t.finalSends[s.Client].failed != nil {
-		return t.finalSends[s.Client].failed[s.Part] || !t.finalSends[s.Client].anyPassed
+	if t.side == result.WriteSide {
+		return t.isFailing(s.Client, s.Part)
 	}
 	return s.Unseen == workload.Never
 }
@@ -187,7 +187,7 @@ func (t *teller) addSlowService(slow []outage.Late) {
 		return cmp.Or(cmp.Compare(t.partyOf(a.Client), t.partyOf(b.Client)), cmp.Compare(a.Sent, b.Sent))
 	})
 	until := func(m *outage.Late) sim.Time {
-		if m.Overtaken && !m.Served && m.End >= t.run.Duration { // its wait says nothing about the service since
+		if m.Overtaken && !m.Served { // its wait says nothing about the service since
 			return min(m.End, m.Sent+t.SLO)
 		}
 		return m.End

@@ -9,7 +9,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	objections "github.com/mqsim/mqsim/internal/checker/impact"
+	"github.com/mqsim/mqsim/internal/checker/outage"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/result"
@@ -44,6 +44,7 @@ type load struct {
 	partitions, producers int
 	every                 sim.Time
 	delay, process        sim.Time
+	serial                bool
 	fate                  func(m *message)
 	final                 []workload.FinalSend
 }
@@ -55,7 +56,7 @@ func (l load) ledger(findings ...Finding) *Ledger {
 	}
 	var producers []workload.ProducerInfo
 	for p := range max(l.producers, 1) {
-		producers = append(producers, workload.ProducerInfo{Name: fmt.Sprint("producer-", p), Delay: l.delay})
+		producers = append(producers, workload.ProducerInfo{Name: fmt.Sprint("producer-", p), Delay: l.delay, Serial: l.serial})
 	}
 	h := workload.NewHistory([]workload.StreamInfo{stream}, producers, []workload.GroupInfo{{Name: "g"}},
 		[]workload.ConsumerInfo{{Name: "consumer-0", Process: l.process}}, []string{"", "SEND_OK", "FLUSH_SLAVE_TIMEOUT"})
@@ -99,15 +100,16 @@ func (l load) ledger(findings ...Finding) *Ledger {
 	return New(Run{History: h, Warmup: 2 * s, Duration: 60 * s, Ended: 200 * s, SLO: s, Findings: findings})
 }
 
+func (l load) incidents() []result.Incident {
+	book := l.ledger()
+	return book.Incidents(outage.Measure(book.Traffic(result.WriteSide), nil), outage.Measure(book.Traffic(result.ReadSide), nil))
+}
+
 func show(list []result.Incident) (out []string) {
 	for _, in := range list {
-		text := fmt.Sprintf("%s %s %s..%s %s %s%%", in.Side, in.Kind, in.From.Fixed(1), in.To.Fixed(1),
-			strings.Join(in.Partitions, ","), in.Share.Fixed(0))
+		text := fmt.Sprintf("%s %s %s..%s %s", in.Side, in.Kind, in.From.Fixed(1), in.To.Fixed(1), strings.Join(in.Partitions, ","))
 		if in.Open {
 			text += " open"
-		}
-		if in.Repeats > 0 {
-			text += fmt.Sprint(" x", in.Repeats)
 		}
 		out = append(out, text)
 	}
@@ -120,11 +122,6 @@ func TestIncidents(t *testing.T) {
 			m.done = to
 		}
 	}
-	lagTwice := func(m *message) {
-		if m.dueIn(0, 20*s) || m.dueIn(26*s, 48*s) {
-			m.read = []sim.Time{m.due + 2*s}
-		}
-	}
 	for name, c := range map[string]struct {
 		load
 		want []string
@@ -134,46 +131,32 @@ func TestIncidents(t *testing.T) {
 			if m.partition == 1 {
 				stall(m, 10*s, 65*s)
 			}
-		}}, []string{"write down 10.0..65.0 t0-1 33%"}},
+		}}, []string{"write down 10.0..65.0 t0-1"}},
 		"a healthy producer does not hide a blocked one": {load{producers: 2, fate: func(m *message) {
 			if m.producer == 1 && m.dueIn(10*s, 30*s) {
 				m.fail()
 			}
-		}}, []string{"write down 10.0..30.0 t0-0 50%"}},
+		}}, []string{"write down 10.0..30.0 t0-0"}},
 		"partitions that resume at different times are told apart": {load{partitions: 3, fate: func(m *message) {
 			stall(m, 10*s, []sim.Time{19 * s, 19 * s, 50 * s}[m.partition])
-		}}, []string{"write down 10.0..19.0 t0-0,t0-1 67%", "write down 10.0..50.0 t0-2 33%"}},
+		}}, []string{"write down 10.0..19.0 t0-0,t0-1", "write down 10.0..50.0 t0-2"}},
 		"a trickle does not end an outage": {load{fate: func(m *message) {
 			if m.dueIn(10*s, 10*s+320*ms) {
 				m.read = []sim.Time{21 * s}
 			} else if m.dueIn(10*s, 42*s) {
 				m.read = []sim.Time{42 * s}
 			}
-		}}, []string{"read down 10.0..42.0 t0-0 100%"}},
-		"a second of good service after the last failure ends an outage": {load{every: 400 * ms, fate: func(m *message) {
+		}}, []string{"read down 10.0..42.0 t0-0"}},
+		"a break within the SLO does not end an outage": {load{every: 400 * ms, fate: func(m *message) {
 			if m.dueIn(10*s, 20100*ms) || m.dueIn(21100*ms, 40*s) {
 				m.fail()
 			}
-		}}, []string{"write down 10.0..20.4 t0-0 100%", "write down 21.2..40.0 t0-0 100%"}},
-		"a weak acknowledgement does not prolong the downtime before it": {load{every: 3 * s, fate: func(m *message) {
-			if m.dueIn(9*s, 19*s) {
-				m.fail()
-			} else if m.dueIn(19*s, 22*s) {
-				m.answer.Status = 2
-			}
-		}}, []string{"write down 9.0..18.0 t0-0 100%"}},
-		"weak acknowledgements after downtime are degraded service": {load{fate: func(m *message) {
-			if m.dueIn(10*s, 40*s) {
-				m.fail()
-			} else if m.dueIn(40*s, 46*s) {
-				m.answer.Status = 2
-			}
-		}}, []string{"write down 10.0..40.0 t0-0 100%", "write degraded 40.0..46.0 t0-0 100%"}},
-		"brief stalls that recur at once are degraded service": {load{fate: func(m *message) {
+		}}, []string{"write down 10.0..40.0 t0-0"}},
+		"each stall beyond the SLO is an outage": {load{fate: func(m *message) {
 			for from := 10 * s; from < 20*s; from += 4 * s {
 				stall(m, from, from+1800*ms)
 			}
-		}}, []string{"write degraded 10.0..19.8 t0-0 25%"}},
+		}}, []string{"write down 10.0..11.8 t0-0", "write down 14.0..15.8 t0-0", "write down 18.0..19.8 t0-0"}},
 		"one failed send is no downtime": {load{every: 999500 * sim.Microsecond, fate: func(m *message) {
 			if m.dueIn(10*s, 11*s) {
 				m.done, m.answer = m.due+100*ms, models.Answer{Outcome: models.Rejected, Partition: -1}
@@ -182,87 +165,67 @@ func TestIncidents(t *testing.T) {
 		"the workload's own rhythm is no incident": {load{delay: 1500 * ms, fate: func(m *message) {
 			m.done = (m.due/(1500*ms) + 1) * 1500 * ms
 		}}, nil},
-		"slow is not down": {load{fate: func(m *message) {
+		"slow service is down only until its first response": {load{fate: func(m *message) {
 			if m.dueIn(10*s, 37*s) {
 				m.done = m.due + 3*s
 			}
-		}}, []string{"write degraded 10.0..40.0 t0-0 90%"}},
-		"a partition that waits for its turn in a slow producer is not down": {load{partitions: 2, every: 100 * ms, fate: func(m *message) {
+		}}, []string{"write down 10.0..13.0 t0-0", "write degraded 13.0..40.0 t0-0"}},
+		"a partition that waits for its turn in a synchronous producer is not down": {load{serial: true, partitions: 2, every: 100 * ms, fate: func(m *message) {
 			m.answer.Partition = int32(m.due / (2 * s) % 2)
 			if m.dueIn(10*s, 50*s) {
 				m.done = min(10*s+(m.due-10*s+100*ms)*8, 50*s)
 			}
-		}}, []string{"write degraded 10.1..50.0 t0-0,t0-1 97%"}},
+		}}, []string{"write degraded 10.1..50.0 t0-0,t0-1"}},
 		"failing every other send is not down": {load{fate: func(m *message) {
 			if m.dueIn(10*s, 30*s) && m.due%(20*ms) == 0 {
 				m.fail()
 			}
-		}}, []string{"write degraded 10.0..30.0 t0-0 50%"}},
+		}}, []string{"write degraded 10.0..30.0 t0-0"}},
 		"a slow consumer lags": {load{process: 20 * ms, fate: func(m *message) {
 			m.read = []sim.Time{2*m.due + 20*ms}
-		}}, []string{"read lagging 1.0..120.0 t0-0 100%"}},
+		}}, []string{"read lagging 1.0..120.0 t0-0"}},
 		"a partition that waits for a busy consumer lags": {load{partitions: 2, process: 20 * ms, fate: func(m *message) {
 			m.read = []sim.Time{m.due + 20*ms + sim.Time(m.partition)*60*s}
-		}}, []string{"read lagging 0.0..120.0 t0-1 50%"}},
+		}}, []string{"read lagging 0.0..120.0 t0-1"}},
 		"a long catch-up is lag after the downtime": {load{fate: func(m *message) {
 			if m.dueIn(10*s, 50*s) {
 				m.read = []sim.Time{20*s + (m.due-10*s)/4*3}
 			}
-		}}, []string{"read down 10.0..20.0 t0-0 100%", "read lagging 20.0..47.0 t0-0 100%"}},
+		}}, []string{"read down 10.0..20.0 t0-0", "read lagging 20.0..47.0 t0-0"}},
 		"a backlog does not hide a dead consumer": {load{process: 20 * ms, fate: func(m *message) {
 			m.read = []sim.Time{2*m.due + 20*ms}
 			if m.read[0] > 40*s {
 				m.read[0] += 5 * s
 			}
-		}}, []string{"read lagging 1.0..125.0 t0-0 100%", "read down 40.0..45.0 t0-0 100%"}},
-		"long downtime divides lag": {load{process: 20 * ms, fate: func(m *message) {
-			m.read = []sim.Time{2*m.due + 20*ms}
-			if m.read[0] > 40*s {
-				m.read[0] += 15 * s
-			}
-		}}, []string{"read lagging 1.0..40.0 t0-0 100%", "read down 40.0..55.0 t0-0 100%", "read lagging 55.0..135.0 t0-0 100%"}},
-		"lag goes on while the rest of the backlog is on a partition that is down": {load{partitions: 2, fate: func(m *message) {
-			lagTwice(m)
-			if m.partition == 1 && m.dueIn(10*s, 40*s) {
-				m.read = []sim.Time{40 * s}
-			}
-		}}, []string{"read lagging 0.0..50.0 t0-0 50%", "read down 12.0..40.0 t0-1 50%"}},
-		"downtime that holds up only new messages does not join lag": {load{fate: func(m *message) {
-			lagTwice(m)
-			if m.dueIn(22*s, 26*s) {
-				m.read = []sim.Time{26 * s}
-			}
-		}}, []string{"read lagging 0.0..22.0 t0-0 100%", "read down 22.0..26.0 t0-0 100%", "read lagging 26.0..50.0 t0-0 100%"}},
-		"lag ends when the subscriber has caught up": {load{partitions: 2, fate: lagTwice},
-			[]string{"read lagging 0.0..22.0 t0-0,t0-1 100%", "read lagging 26.0..50.0 t0-0,t0-1 100%"}},
+		}}, []string{"read lagging 1.0..40.0 t0-0", "read down 40.0..45.0 t0-0", "read lagging 45.0..125.0 t0-0"}},
 		"an outage can be open": {load{fate: func(m *message) {
 			if m.due >= 55*s {
 				m.fail()
 			}
-		}}, []string{"write down 55.0..60.0 t0-0 100% open"}},
+		}}, []string{"write down 55.0..60.0 t0-0 open"}},
 		"a backlog that is never read is an open outage": {load{fate: func(m *message) { m.unread = m.due >= 50*s }},
-			[]string{"read down 50.0..200.0 t0-0 100% open"}},
+			[]string{"read down 50.0..200.0 t0-0 open"}},
 		"sends that never began count": {load{fate: func(m *message) { m.unsent = m.dueIn(10*s, 20*s) }},
-			[]string{"write down 10.0..20.0 t0-0 100%"}},
+			[]string{"write down 10.0..20.0 t0-0"}},
 		"a send without a partition belongs to its topic": {load{partitions: 4, every: 500 * ms, fate: func(m *message) {
 			if m.dueIn(10*s, 30*s) {
 				m.fail()
 			}
-		}}, []string{"write down 10.0..30.0 t0-0,t0-1,t0-2,t0-3 100%"}},
+		}}, []string{"write down 10.0..30.0 t0-0,t0-1,t0-2,t0-3"}},
 		"a few failed sends in a row are downtime, however many partitions share them": {load{partitions: 3, every: 2 * s, fate: func(m *message) {
 			if m.dueIn(10*s, 15*s) {
 				m.fail()
 			}
-		}}, []string{"write down 10.0..14.0 t0-0,t0-1,t0-2 100%"}},
+		}}, []string{"write down 10.0..14.0 t0-0,t0-1,t0-2"}},
 		"an overloaded producer does not bring down a partition that it is not using": {load{partitions: 2, every: 100 * ms, fate: func(m *message) {
 			m.answer.Partition, m.unsent = 0, m.dueIn(10*s, 30*s) && m.due%(300*ms) != 0
-		}}, []string{"write degraded 10.0..29.9 t0-0 67%"}},
+		}}, []string{"write degraded 10.0..29.9 t0-0"}},
 		"a failed send belongs to the partition that was tried": {load{partitions: 2, fate: func(m *message) {
 			if m.partition == 0 && m.dueIn(10*s, 30*s) {
 				m.fail()
 				m.answer.FirstTry = 1
 			}
-		}}, []string{"write down 10.0..30.0 t0-0 50%"}},
+		}}, []string{"write down 10.0..30.0 t0-0"}},
 		"a lost message is not a read outage": {load{fate: func(m *message) {
 			m.unread, m.gone = m.dueIn(10*s, 30*s), true
 		}}, nil},
@@ -273,41 +236,8 @@ func TestIncidents(t *testing.T) {
 			}
 		}}, nil},
 		"the warm-up does not count": {load{fate: func(m *message) { stall(m, 0, 1800*ms) }}, nil},
-		"a repeating incident is told once": {load{fate: func(m *message) {
-			stall(m, 10*s, 13*s)
-			stall(m, 20*s, 24*s)
-			stall(m, 30*s, 33*s)
-		}}, []string{"write down 20.0..24.0 t0-0 100% x3"}},
 	} {
-		t.Run(name, func(t *testing.T) { require.Equal(t, c.want, show(Merge(c.ledger().Incidents()))) })
-	}
-}
-
-// A stall begins with the first lost message only if that had been stored, and later ones show that it waited.
-func TestLostMessagesInReadDowntime(t *testing.T) {
-	for _, c := range []struct {
-		label Label
-		from  sim.Time
-		want  string
-	}{
-		{Label{Cause: "unsynced-page-cache"}, 10 * s, "10.0"},
-		{Label{Cause: "unsynced-page-cache"}, 19900 * ms, "30.0"},
-		{Label{Cause: "retention"}, 19900 * ms, "19.9"},
-		{Label{Cause: "process-buffer", By: "send: oneway"}, 10 * s, "30.0"},
-	} {
-		var lost []Finding
-		for due := c.from; due < 20*s; due += 10 * ms {
-			lost = append(lost, Finding{Kind: result.HarmLost, ID: sim.NewMsgID(0, uint32(due/(10*ms))), Delivery: -1, Label: c.label})
-		}
-		l := load{fate: func(m *message) {
-			m.unread, m.gone = m.dueIn(c.from, 20*s), true
-			if m.dueIn(20*s, 30*s) {
-				m.fail()
-			} else if m.dueIn(30*s, 35*s) {
-				m.read = []sim.Time{35 * s}
-			}
-		}}.ledger(lost...)
-		require.Contains(t, show(l.Incidents()), "read down "+c.want+"..35.0 t0-0 100%", c.label.Cause)
+		t.Run(name, func(t *testing.T) { require.Equal(t, c.want, show(c.incidents())) })
 	}
 }
 
@@ -346,60 +276,4 @@ func TestEveryMessageHasOneOutcome(t *testing.T) {
 	}
 	require.Equal(t, []string{"lost 1 7..7 retention", "skipped 2 9..10 g", "failed 1 3..3 no route",
 		"failed 1 30..30 unsent", "unknown 1 4..4 unanswered", "weak 1 2..2 FLUSH_SLAVE_TIMEOUT", "waiting 1 59..59 g"}, harms)
-}
-
-func TestMergeJoinsOverlapsWithOneCause(t *testing.T) {
-	down := func(partition string, to int64, blocker string) result.Incident {
-		return result.Incident{Side: result.WriteSide, Kind: result.Down, From: result.Int(10), To: result.Int(to),
-			Partitions: []string{partition}, Share: result.Int(25), Reasons: []result.Reason{{Blocker: blocker}}}
-	}
-	merged := Merge([]result.Incident{down("t0-0", 21, "no-leader"), down("t0-1", 25, "no-leader"), down("t0-2", 20, "disk-full")})
-	require.Equal(t, []string{"write down 10.0..25.0 t0-0,t0-1 50%", "write down 10.0..20.0 t0-2 25%"}, show(merged))
-	require.Equal(t, result.Int(21), merged[0].FirstResumed)
-	require.Len(t, Merge([]result.Incident{down("t0-0", 19, "no-leader"), down("t0-1", 25, "no-leader")}), 2, "t0-0 worked for much of the time")
-
-	other := down("t0-0", 21, "no-leader")
-	other.Reasons[0].Text.En = "of another broker"
-	require.Len(t, Merge([]result.Incident{other, down("t0-1", 25, "no-leader")}), 2)
-}
-
-func TestMergeGivesNoIncidentTheLengthOfAStrayOne(t *testing.T) {
-	down := func(partition string, from, to, messages int64) result.Incident {
-		return result.Incident{Side: result.ReadSide, Kind: result.Down, From: result.Int(from), To: result.Int(to), Messages: messages,
-			Partitions: []string{partition}, PartitionsOf: 4, Reasons: []result.Reason{{Blocker: "no-leader"}}}
-	}
-	for name, list := range map[string][]result.Incident{
-		"overlap": {down("t0-0", 10, 30, 5), down("t0-1", 10, 27, 50)},
-		"repeats": {down("t0-0", 10, 30, 5), down("t0-0", 40, 57, 50), down("t0-0", 60, 77, 50)},
-	} {
-		r := &result.Result{Ledger: &result.Ledger{}, Incidents: Merge(list)}
-		require.Equal(t, result.Int(17), objections.FindLongest(r, result.ReadSide, result.Down).Length(), name)
-	}
-}
-
-// The longest occurrence gives the times, so it must not take on partitions that worked during it.
-func TestRepeatsAddNoPartitions(t *testing.T) {
-	down := func(from, to int64, partitions ...string) result.Incident {
-		return result.Incident{Side: result.WriteSide, Kind: result.Down, From: result.Int(from), To: result.Int(to), Partitions: partitions}
-	}
-	require.Len(t, Merge([]result.Incident{down(0, 4, "t0-0", "t0-1"), down(10, 13, "t0-0"), down(20, 23, "t0-1")}), 1)
-	require.Len(t, Merge([]result.Incident{down(0, 4, "t0-0"), down(10, 13, "t0-0", "t0-1"), down(20, 23, "t0-0", "t0-1")}), 3)
-}
-
-func TestCountTrickles(t *testing.T) {
-	l := load{partitions: 2, every: 500 * ms, fate: func(*message) {}}.ledger()
-	down := func(messages int64) result.Incident {
-		return result.Incident{
-			Side: result.WriteSide, Kind: result.Down, From: result.Int(10), To: result.Int(20), Messages: messages,
-			Partitions: []string{"t0-1"}, Clients: []string{"producer-0"},
-		}
-	}
-	read := down(100)
-	read.Side, read.Subscriber = result.ReadSide, "g"
-	list := []result.Incident{down(100), read, down(8)}
-	CountTrickles(l.h, list)
-	for _, in := range list {
-		require.Equal(t, int64(10), in.Trickle)
-		require.False(t, in.Uneven)
-	}
 }

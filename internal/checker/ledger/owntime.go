@@ -82,8 +82,11 @@ func (l *Ledger) listWork() [][]work {
 		}
 	}
 
-	for i := range all {
-		if len(l.h.Consumers[i].InHand) > 0 {
+	for i, c := range l.h.Consumers {
+		if c.Start > 0 && c.Process > 0 { // a partition that it takes over has been waiting for another busy member
+			all[i] = append(all[i], work{from: 0, to: c.Start})
+		}
+		if len(c.InHand) > 0 {
 			process(i, l.run.Ended)
 		}
 		all[i] = unite(all[i])

@@ -1,8 +1,10 @@
 package ledger
 
 import (
+	"cmp"
 	"slices"
 
+	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/result"
 )
@@ -13,6 +15,7 @@ import (
 type finalSends struct {
 	failed    map[uint32]bool // by partition; nil if it made none
 	anyPassed bool
+	standIn   *finalSends // see judgeLastSends
 }
 
 func groupFinalSends(h *workload.History) []finalSends {
@@ -26,6 +29,51 @@ func groupFinalSends(h *workload.History) []finalSends {
 		own.anyPassed = own.anyPassed || !s.Failed
 	}
 	return all
+}
+
+// isFailing reports whether a producer's writes to a partition had not recovered when the run ended.
+func (l *Ledger) isFailing(producer int32, part uint32) bool {
+	own := &l.finalSends[producer]
+	if own.failed == nil && own.standIn == nil {
+		own.standIn = new(l.judgeLastSends(int(producer)))
+	}
+	own = cmp.Or(own.standIn, own)
+	return own.failed[part] || !own.anyPassed
+}
+
+// patience is after how many successes for each of its partitions a producer has given up the one that it no longer tries.
+const patience = 10
+
+// judgeLastSends lets the last sends of a producer stand in for final ones, which a served session lacks. A partition still fails if
+// the producer has come back to it in vain, unless it has since given the partition up or seen another one recover.
+func (l *Ledger) judgeLastSends(producer int) finalSends {
+	type failures struct{ first, last int } // as the number of successes before each
+	failing := map[uint32]failures{}
+	successes, repaired := 0, 0
+	endsServed := false
+	for _, s := range l.h.Sends(producer) {
+		f, wasFailing := failing[s.FirstPart()]
+		endsServed = s.Outcome() == models.Acked
+		switch {
+		case endsServed:
+			successes++
+			if wasFailing {
+				repaired = successes
+			}
+			delete(failing, s.FirstPart())
+		case wasFailing:
+			failing[s.FirstPart()] = failures{f.first, successes}
+		default:
+			failing[s.FirstPart()] = failures{successes, successes}
+		}
+	}
+
+	out := finalSends{failed: map[uint32]bool{}, anyPassed: endsServed && l.h.Producers[producer].AbsentSince == 0}
+	partitions := len(l.index.PartsOf(l.h.Producers[producer].Stream))
+	for part, f := range failing { //mqsim:unordered into a map
+		out.failed[part] = part != workload.NoPart && f.first < f.last && repaired <= f.last && successes-f.last < patience*partitions
+	}
+	return out
 }
 
 // addFailedFinalSends makes sure that some incident is open if a final send has failed. If the load shows none, it adds

@@ -19,10 +19,10 @@ func TestOutagesThatRecurUntilTheEndStayDowntime(t *testing.T) {
 		if m.due%(12*s) < 8*s {
 			m.fail()
 		}
-	}}.ledger()
+	}}
 
-	r := &result.Result{Ledger: &result.Ledger{}, Incidents: l.Incidents()}
-	assert.Equal(t, result.Int(6), objections.MeasureDowntime(r).Longest.Length)
+	r := &result.Result{Ledger: &result.Ledger{}, Incidents: l.incidents()}
+	assert.Equal(t, result.Int(6), objections.FindLongest(r, result.WriteSide, result.Down).Length())
 	assert.Contains(t, objections.ListKinds(r), objections.WritesUnrecovered)
 }
 
@@ -40,39 +40,16 @@ func TestAProducerThatHasMovedOnDoesNotShowTheEndOfDowntime(t *testing.T) {
 			m.fail()
 			m.answer.FirstTry = 1
 		}
-	}}.ledger()
+	}}
 
-	incidents := l.Incidents()
+	incidents := l.incidents()
 	require.Len(t, incidents, 1)
 	assert.Equal(t, "58.5", incidents[0].To.Fixed(1))
 	assert.Equal(t, "1.5", incidents[0].Quiet.Fixed(1), "nothing was sent to the partition until the load ended")
 }
 
-func TestAProducerThatReturnsSoonShowsTheEndOfDowntime(t *testing.T) {
-	l := load{partitions: 2, producers: 2, every: 500 * ms, fate: func(m *message) {
-		if m.producer == 1 {
-			m.partition, m.answer.Partition = 0, 0
-		} else if m.due == 20*s {
-			m.partition, m.answer.Partition = 1, 1
-		}
-		if m.producer == 1 && m.due > 20*s { // it pauses after its last failure
-			m.due = 50*s + (m.due-20*s)/4
-			m.done = m.due + ms
-		}
-
-		if m.partition == 0 && m.dueIn(10*s, 20*s+ms) {
-			m.fail()
-			m.answer.FirstTry = 1
-		}
-	}}.ledger()
-
-	incidents := l.Incidents()
-	require.Len(t, incidents, 1)
-	assert.Zero(t, incidents[0].Quiet)
-}
-
 func isUnrecovered(l load) bool {
-	r := &result.Result{Ledger: &result.Ledger{}, Incidents: Merge(l.ledger().Incidents())}
+	r := &result.Result{Ledger: &result.Ledger{}, Incidents: l.incidents()}
 	return slices.Contains(objections.ListKinds(r), objections.WritesUnrecovered)
 }
 
@@ -84,10 +61,10 @@ func TestAFailedFinalSendOpensTheDowntimeOfItsPartition(t *testing.T) {
 			m.answer.FirstTry = 1
 		}
 	}}
-	assert.Equal(t, []string{"write down 10.0..60.0 t0-0 50% open"}, show(dead.ledger().Incidents()))
+	assert.Equal(t, []string{"write down 10.0..60.0 t0-0 open"}, show(dead.incidents()))
 
 	unnoticed := load{partitions: 2, final: final, fate: func(*message) {}}
-	assert.Equal(t, []string{"write down 200.0..200.0 t0-0 50% open"}, show(unnoticed.ledger().Incidents()))
+	assert.Equal(t, []string{"write down 200.0..200.0 t0-0 open"}, show(unnoticed.incidents()))
 }
 
 // Each case describes the fate of a send by its number, out of 60 or more, so the right answer is the same at every rate.
@@ -126,7 +103,7 @@ func TestWhetherWritesHaveRecovered(t *testing.T) {
 		}, true},
 		"a producer avoids a dead partition, but keeps trying it": {3, func(m *message, i, of int) {
 			moveTo(m, 1+i%2)
-			if i%10 == 2 {
+			if i%5 == 2 {
 				moveTo(m, 0)
 				refuse(m)
 			}
@@ -153,8 +130,8 @@ func TestWhetherWritesHaveRecovered(t *testing.T) {
 				refuse(m)
 			}
 		}, true},
-		"the last few sends fail": {1, func(m *message, i, of int) {
-			if i >= of-4 {
+		"the sends of the last four seconds fail": {1, func(m *message, _, _ int) {
+			if m.due >= 56*s {
 				refuse(m)
 			}
 		}, false},
@@ -164,11 +141,11 @@ func TestWhetherWritesHaveRecovered(t *testing.T) {
 				refuse(m)
 			}
 		}, true},
-		"one of four sends is refused, and so are the last two": {1, func(m *message, i, of int) {
+		"one of four sends is refused, and so are the last two, which is no outage": {1, func(m *message, i, of int) {
 			if i%4 == 0 || i >= of-2 {
 				refuse(m)
 			}
-		}, false},
+		}, true},
 		"one of forty sends is refused": {1, func(m *message, i, of int) {
 			if i%min(40, of/15) == 0 {
 				refuse(m)
@@ -200,7 +177,7 @@ func TestWhetherWritesHaveRecovered(t *testing.T) {
 		for _, every := range []sim.Time{s, 500 * ms, 50 * ms, 10 * ms} {
 			t.Run(fmt.Sprint(name, "/", every), func(t *testing.T) {
 				l := load{partitions: c.partitions, every: every, fate: func(m *message) { c.fate(m, int(m.due/every), int(60*s/every)) }}
-				assert.Equal(t, !c.recovered, isUnrecovered(l), show(l.ledger().Incidents()))
+				assert.Equal(t, !c.recovered, isUnrecovered(l), show(l.incidents()))
 				for _, failed := range []bool{false, true} {
 					l.final = []workload.FinalSend{{Part: 0, Failed: failed}}
 					assert.Equal(t, failed, isUnrecovered(l))

@@ -134,35 +134,35 @@ func (n *lane) findSpans(t *Traffic, longestBreak sim.Time) {
 	for _, w := range waits {
 		for i := n.findSilence(w.from); i < len(n.silences) && n.silences[i].from <= w.to; i++ {
 			s := &n.silences[i]
-			span := Span{Client: n.client, Part: n.part, From: max(s.from, w.from), Worked: s.from, WorksAgain: s.to}
-			if s.to-n.limit <= w.to { // a success ends it, also one that follows the last failure closely
-				span.To, span.Ending = s.to, s.ending
-			} else {
-				span.To, span.HasFailed = w.to, !w.last.Served
-				span.hasResumed = w.last.Resumed
+			from, to := max(s.from, w.from), min(s.to, w.to)
+			if to-from-n.measureOwnTime(t, s, from, to) <= n.limit {
+				continue
 			}
-			if span.To-span.From-n.measureOwnTime(t, s, &span) > n.limit {
-				n.spans = append(n.spans, new(span))
+
+			span := &Span{Client: n.client, Part: n.part, From: from, To: s.to, Worked: s.from, WorksAgain: s.to, Ending: s.ending}
+			if s.to-n.limit > to { // no success follows closely
+				span.To, span.Ending = to, nil
+				span.HasFailed, span.hasResumed = !w.last.Served && !w.last.Resumed, w.last.Resumed
 			}
+			n.spans = append(n.spans, span)
 		}
 	}
 	n.waits, n.stored = nil, nil
 }
 
-// measureOwnTime returns how much of a span was spent on its own work by the consumer that had the lane before or after it.
-// Only the time counts in which it could have had a message.
-func (n *lane) measureOwnTime(t *Traffic, s *silence, span *Span) sim.Time {
-	i := sort.Search(len(n.stored), func(i int) bool { return n.stored[i].to > span.From })
-	if t.OwnTime == nil || i == len(n.stored) || n.stored[i].from >= span.To {
+// measureOwnTime returns how much of a wait the consumer that ended it has spent on its own work. Only the time counts in which
+// it could have had a message.
+func (n *lane) measureOwnTime(t *Traffic, s *silence, from, to sim.Time) sim.Time {
+	i := sort.Search(len(n.stored), func(i int) bool { return n.stored[i].to > from })
+	if t.OwnTime == nil || i == len(n.stored) || n.stored[i].from >= to {
 		return 0
 	}
 
-	from := max(span.From, n.stored[i].from)
-	own := t.OwnTime(n.client, s.before, n.part, from, span.To)
+	consumer := s.before
 	if s.ending != nil {
-		own = max(own, t.OwnTime(n.client, s.ending.Consumer, n.part, from, span.To))
+		consumer = s.ending.Consumer
 	}
-	return own
+	return t.OwnTime(n.client, consumer, n.part, max(from, n.stored[i].from), to)
 }
 
 // measureSilenceAfter returns the time from an instant to the next success; 0 if that is within the limit.

@@ -219,9 +219,10 @@ func (f *Figures) findOutages() {
 
 	var spans []*Span
 	for _, n := range all {
-		n.findSpans(&f.Traffic, f.findLongestBreak(n))
+		longestBreak := f.findLongestBreak(n)
+		n.findSpans(&f.Traffic, longestBreak)
 		for _, s := range n.spans {
-			s.Unseen = f.measureUnseen(s)
+			s.Unseen = f.measureUnseen(s, longestBreak)
 		}
 		spans = append(spans, n.spans...)
 	}
@@ -252,7 +253,7 @@ func (f *Figures) findLongestBreak(n *lane) sim.Time {
 }
 
 // measureUnseen returns for how long after a span nothing shows that its client worked again.
-func (f *Figures) measureUnseen(s *Span) sim.Time {
+func (f *Figures) measureUnseen(s *Span, longestBreak sim.Time) sim.Time {
 	n := &f.everybody
 	if s.Client != Nobody {
 		n = f.clients[s.Client].anywhere
@@ -261,7 +262,7 @@ func (f *Figures) measureUnseen(s *Span) sim.Time {
 	switch {
 	case s.Ending != nil || s.hasResumed:
 		return 0
-	case s.IsLast() && s.To+n.limit >= f.LoadEnd:
+	case s.IsLast() && s.To+longestBreak >= n.last: // its client has not given the partition up, but has stopped sending
 		return workload.Never
 	}
 	return n.measureSilenceAfter(s.To)
@@ -294,22 +295,15 @@ func extend(t, length sim.Time) sim.Time {
 	return t + length
 }
 
-// FindHolders returns the first and the last span in which a message waited, on its partition or for all of its client's traffic.
+// FindHolders returns the first and the last span in which a message waited on its partition, or else for all of its client's traffic.
 // Both are nil if it waited in none.
 func (f *Figures) FindHolders(m *Message) (first, last *Span) {
-	for _, n := range f.lanesOf(m, m.Part)[1:] {
-		within := n.spansWithin(m.Since, m.End)
-		if len(within) == 0 {
-			continue
-		}
-		if first == nil || within[0].From < first.From {
-			first = within[0]
-		}
-		if end := within[len(within)-1]; last == nil || end.To > last.To {
-			last = end
+	for _, n := range slices.Backward(f.lanesOf(m, m.Part)[1:]) {
+		if within := n.spansWithin(m.Since, m.End); len(within) > 0 {
+			return within[0], within[len(within)-1]
 		}
 	}
-	return first, last
+	return nil, nil
 }
 
 // MeasureShares returns, for each of the Outages, the percentage of the load in it that was due where its client was down.
