@@ -46,7 +46,7 @@ func ListCandidates(model []models.Cure, sc *scenarios.Scenario, sys *scenarios.
 		against(withPrefetch(scaleOut, model)).Given("slow-consumer").Last(),
 		models.Mitigation([]string{"write_availability"}, "the application learns of a failure only after it has sent later messages",
 			"producer.send=async").Given(slowWrites...).If(sendsOneByOne(sys)),
-		moreThreads(sc, sys).Given(slowWrites...).If(r.Metrics["write_downtime"] <= result.Int(1)), // more sends would be caught in it
+		moreThreads(sc, sys).Given(slowWrites...).If(r.Metrics["write_outage"] <= result.Int(1)), // more sends would be caught in it
 	}, Upgrades(r, sys.Table))
 	return PutDefaultsFirst(list, sys.Set)
 }

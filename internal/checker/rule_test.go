@@ -14,7 +14,7 @@ import (
 	"github.com/mqsim/mqsim/sim"
 )
 
-// This file follows the paragraph "The rule" of docs/reference/metrics.md, sentence by sentence. It shares no code with the product,
+// This file follows the paragraph "The rule" of docs/internals/measurement.md, sentence by sentence. It shares no code with the product,
 // and does not read the history either. All times are microseconds.
 
 const (

@@ -1,4 +1,4 @@
-// Package outage has the one rule for availability and downtime, as docs/reference/metrics.md states it. It knows messages
+// Package outage has the one rule for availability and downtime, as docs/internals/measurement.md states it. It knows messages
 // and clients, but no history, broker or fault.
 //
 // A pass over the successes finds the silences of each lane, and only late messages are kept and matched against those.
