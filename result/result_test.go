@@ -26,7 +26,7 @@ func sample() *result.File {
 			Digest: "ab12", Window: [2]result.Number{result.Int(2), result.Int(60)}, Ended: result.Seconds[int64](66_200_000_000), EventsTotal: 1234567,
 			Config: result.Config{Set: map[string]string{"topic.min.insync.replicas": "1", "producer.acks": "1"}},
 			Metrics: result.Metrics{
-				"p99": result.Seconds[int64](4_200_000), "lost": result.Int(3), "attempted": result.Int(30000), "failover": result.Never,
+				"p99": result.Seconds[int64](4_200_000), "lost": result.Int(3), "attempted": result.Int(30000), "rpo": result.Never,
 				"write_outage":           result.Seconds[int64](14_200_000_000),
 				"lost.unreplicated-tail": result.Int(3), "zz_own": result.Int(1), "isr_min": result.Int(2), "a_own": result.Int(1), "lost.SEND_OK": result.Int(0),
 			},
@@ -184,7 +184,7 @@ func TestTable(t *testing.T) {
 		_, ok := result.LookupMetric(name)
 		require.Equal(t, known, ok, name)
 	}
-	text, ok := result.Explain("failover", "zh")
+	text, ok := result.Explain("write_outage", "zh")
 	require.True(t, ok)
 	require.Contains(t, text, "指标")
 }

@@ -41,12 +41,12 @@ type situation struct {
 
 func situationOf(action, target string) situation {
 	const live = "consumers: [{process: 1ms}]"
-	writes := []string{"write_downtime", "write_degraded"}
+	writes := []string{"write_downtime", "write_availability"}
 	switch {
 	case target == "coordinator": // it is needed only for a failover
 		return situation{live, "{at: 4s, duration: 20s, action: kill, selector: primary}", writes}
 	case target == "consumers":
-		return situation{live, "", []string{"delivery_downtime", "read_lagging"}}
+		return situation{live, "", []string{"read_downtime", "read_availability", "peak_lag"}}
 	case target == "brokers" && (action == "disk-lie" || action == "disk-corrupt"): // it shows when the files are read again
 		return situation{"consumers: [{start: drain}]", "{at: 10s, duration: 1s, action: power-loss, crash: all, selector: brokers, mode: all}", []string{"lost"}}
 	}

@@ -141,7 +141,7 @@ func TestDowntimeThatOutlastsTheLoadIsALowerBound(t *testing.T) {
 		"{at: 10s, action: power-loss, selector: primary, permanent: true}")
 
 	assertRecovery(t, r, true)
-	assert.Zero(t, r.Metrics["writes_resumed"])
+	assert.True(t, impact.ListOutages(r, result.WriteSide)[0].Stopped.Open)
 	assert.Contains(t, summary.ComposeAlone(r).Heading.En, "writes were down for at least")
 	for _, e := range r.Expectations {
 		assert.Equal(t, e.Check == "violations == 0", e.Pass, e.Check)
@@ -156,7 +156,7 @@ duration: 60s
 systems: {rabbitmq: {version: "4.3", nodes: 3}}
 streams: [{name: t, producers: [{rate: [{from: 0s, rate: 10}, {from: 20s, rate: 0}, {from: 50s, rate: 10}]}], consumers: [{count: 1}]}]
 faults: [{at: 15s, duration: 5s, action: kill, selector: primary}]
-expect: {all: [write_downtime < 10s, write_downtime < 40s, deliveries_stopped < 40s]}`)})
+expect: {all: [write_downtime < 10s, write_downtime < 40s, reads_stopped < 40s]}`)})
 
 	runs := f.Results[0].WithOtherSeeds()
 	require.Len(t, runs, 3)
@@ -229,8 +229,8 @@ func TestAFinalSendResumesNoDeliveries(t *testing.T) {
 		"partitions: 3, producers: [{count: 3, rate: [{from: 0s, rate: 5}, {from: 14s, rate: 0}]}]",
 		"{at: 18s, action: client-crash, selector: consumer-0, permanent: true}, {at: 4s, action: client-crash, selector: producer-0}")
 
-	assert.Positive(t, r.Metrics["deliveries_stopped"])
-	assert.Zero(t, r.Metrics["deliveries_resumed"])
+	assert.Positive(t, r.Metrics["reads_stopped"])
+	assert.True(t, impact.MeasureWorst([]*result.Result{r}, result.ReadSide).Stopped.Open)
 }
 
 func TestFinalSendsLeaveTheTraceAsItIs(t *testing.T) {

@@ -32,8 +32,8 @@ func requireRowsAreReruns(t *testing.T, opt Options, r *result.Result) (rows int
 		runs := run(t, opt).Results[0].WithOtherSeeds()
 		runs = slices.DeleteFunc(runs, func(run *result.Result) bool { return !slices.Contains(a.Seeds, run.Seed) })
 		require.Len(t, runs, len(r.WithOtherSeeds()), a.Set)
-		require.Equal(t, impact.MeasureWorstSeed(r, r.WithOtherSeeds()), a.Without, a.Set)
-		require.Equal(t, impact.MeasureWorstSeed(r, runs), a.With, a.Set)
+		require.Equal(t, impact.MeasureWorstSeed(r.WithOtherSeeds()), a.Without, a.Set)
+		require.Equal(t, impact.MeasureWorstSeed(runs), a.With, a.Set)
 		require.False(t, a.For != "" && impact.AddsLoss(a.Without, withoutIntendedSkips(a)), "%v brings a new loss", a.Set)
 		rows++
 	}

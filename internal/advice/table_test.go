@@ -18,7 +18,7 @@ type outcome struct{ down, lost, skipped int64 }
 func (o outcome) result(seed uint64, settings ...string) *result.Result {
 	r := &result.Result{
 		System: "x", Seed: seed, Verdict: result.Pass, Ledger: &result.Ledger{},
-		Metrics: result.Metrics{"writes_stopped": result.Int(o.down), "writes_resumed": result.Int(1)},
+		Metrics: result.Metrics{"writes_stopped": result.Int(o.down), "write_downtime": result.Int(o.down)},
 	}
 	var reasons []result.Reason
 	for _, setting := range settings {
