@@ -56,7 +56,7 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 		"delivery-limit":                     "skipped: queue.x-delivery-limit=5" + deadLetters,
 		"queue-length":                       "write_downtime: queue.x-max-length=100",
 		"mandatory":                          "lost: producer.mandatory=true",
-		"poll-records":                       "read_downtime: consumer.max.poll.records=50",
+		"poll-records":                       "peak_lag: consumer.max.poll.records=50",
 		"static-membership":                  "read_downtime: consumer.group.instance.id=member",
 		"retention":                          "lost: topic.retention.ms=40000",
 		"auto-ack":                           "lost: consumer.ack=after",
@@ -107,7 +107,7 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 		"transaction-checks":                 "lost: broker.transactionCheckMax=30",
 		"reads-below-min-isr":                "read_downtime: topic.min.insync.replicas=2",
 		"consumer-in-minority":               "read_downtime: broker.cluster_partition_handling=pause_minority",
-		"request-timeout-below-latency":      "write_downtime: producer.request.timeout.ms=30000 producer.delivery.timeout.ms=120000",
+		"request-timeout-below-latency":      "failed_sends: producer.request.timeout.ms=30000 producer.delivery.timeout.ms=120000",
 		"lag-that-changes-its-kind":          "read_availability: consumer.prefetch=20",
 		"pinned-consumer":                    "read_downtime: consumer.stay=false broker.heartbeat=10",
 		"replicas-set-by-reassignment":       "failed_sends: producer.delivery.timeout.ms=120000",
@@ -118,7 +118,7 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 			"broker.transaction.abort.timed.out.transaction.cleanup.interval.ms=1000",
 		"long-transactions": "read_downtime: producer.transaction.timeout.ms=15000 " +
 			"broker.transaction.abort.timed.out.transaction.cleanup.interval.ms=1000",
-		"spare-consumers":                  "", // the operation would spare added consumers
+		"spare-consumers":                  "read_downtime: consumer.max.poll.records=50", // and no more consumers, which the operation would spare
 		"watermark-below-idle":             "lost: broker.vm_memory_high_watermark=0.4",
 		"short-timeout-before-2-1":         "failed_sends: producer.request.timeout.ms=30000",
 		"requeue-in-order":                 "reordered: policy.delivery-limit=20",

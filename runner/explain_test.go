@@ -28,7 +28,7 @@ func TestOutagesAndLossesAreExplainedByWhatHappened(t *testing.T) {
 	}{
 		{"min-isr-equals-factor", "kafka-3-of-3", "write", "ISR grew", []string{tooFew}},
 		{"min-isr-equals-factor", "kafka-2-of-3", "write", "ISR shrank", []string{fenced, removed}},
-		{"two-of-three", "kafka-min-1", "read", "group rebalanced", []string{session, removed}},
+		{"two-of-three", "kafka-min-1", "read", "ISR shrank", []string{session, removed}},
 		{"replica-crash", "kafka", "write", "ISR shrank", []string{session, removed}},
 		{"controller-outage", "kafka-then-follower-dies", "write", "ISR shrank", []string{dropped}},
 		{"unclean-election", "kafka-unclean", "write", "new leader", []string{session, removed, unclean}},

@@ -16,6 +16,7 @@ func crashing(t *testing.T, rate int, system string) *scenarios.Scenario {
 	sc, problems := scenarios.Load("crash.yaml", fmt.Appendf(nil, `
 name: crash
 duration: 30s
+slo: 100ms
 workload: {partitionsPerTopic: 4, producersPerTopic: 2, consumersPerTopic: 2, messageSize: 100B, producerRate: %d}
 systems: {%s}
 faults: [{at: 8s, duration: 4s, action: kill, selector: primary}]`, rate, system))

@@ -31,7 +31,7 @@ var pictureWords = map[string]i18n.Text{
 	"alternative": {En: "%s: %s. The link leads to all figures as text.", Zh: "%s：%s。点击可查看文字版的全部数据。"},
 	"separator":   {En: "; ", Zh: "；"},
 	"loss":        {En: "Acknowledged messages", Zh: "已确认的消息"},
-	"downtime":    {En: "Longest downtime (default timeouts)", Zh: "最长中断（默认超时）"},
+	"downtime":    {En: "Downtime (default timeouts)", Zh: "中断时长（默认超时）"},
 	"rate":        {En: "Estimates for 1 KiB", Zh: "估算值（1 KiB 消息）"},
 	"kept":        {En: "kept", Zh: "未丢"},
 	"lost":        {En: "lost", Zh: "丢失"},

@@ -45,7 +45,7 @@ func (f Figure) Improves(without, with result.WorstSeed) bool {
 			(isShorter(after.Stopped, before.Stopped) && !Exceeds(after.Down.Length, before.Down.Length))
 	}
 	isMoreAvailable := IsClearlyLess(after.Unavailable, before.Unavailable) && after.Unavailable+result.Int(1) <= before.Unavailable
-	return isMoreAvailable || (f.Kind == result.Lagging && IsClearlyLess(after.PeakLag, before.PeakLag))
+	return isMoreAvailable || IsClearlyLess(after.PeakLag, before.PeakLag)
 }
 
 // ImprovesAny reports whether a change leaves clearly less of any loss, downtime or failed sends, notable or not.
