@@ -92,7 +92,7 @@ func TestAConsumerThatIsHitWhileItJoinsIsNotGreen(t *testing.T) {
 				})
 
 				checkNotGreen(t, r, "20 messages (still|stayed) unread")
-				assert.GreaterOrEqual(t, r.Metrics["deliveries_stopped"], result.Int(30))
+				assert.GreaterOrEqual(t, r.Metrics["reads_stopped"], result.Int(30))
 			})
 		}
 	}
@@ -144,7 +144,7 @@ func TestOneSlowRecordHidesNoStop(t *testing.T) {
 	})
 
 	assert.Equal(t, "10.8", r.Metrics["writes_stopped"].Fixed(1))
-	assert.Less(t, r.Metrics["write_served"], result.Int(100))
+	assert.Less(t, r.Metrics["write_availability"], result.Int(100))
 }
 
 func TestASettingThatTheGatewayObeysIsNoCaveat(t *testing.T) {

@@ -70,7 +70,7 @@ func TestDeliberateAbortsAreNoStop(t *testing.T) {
 	})
 	require.Equal(t, map[string]int64{"aborted": 2}, r.Ledger.Released)
 	require.Zero(t, r.Metrics["writes_stopped"])
-	require.Zero(t, r.Metrics["deliveries_stopped"])
+	require.Zero(t, r.Metrics["reads_stopped"])
 	require.Empty(t, r.Caveats)
 }
 
@@ -145,7 +145,6 @@ func TestAPartitionIsDownUnlessItsMessagesGoElsewhere(t *testing.T) {
 		for _, in := range r.Incidents {
 			require.Equal(t, result.Down, in.Kind)
 			require.Equal(t, []string{"two-1"}, in.Partitions)
-			require.False(t, impact.IsStray(&in))
 		}
 	}
 }

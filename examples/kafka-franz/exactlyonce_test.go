@@ -85,7 +85,7 @@ func TestExactlyOnce(t *testing.T) {
 		}
 	}
 	report := kafka.Report()
-	t.Logf("no writes for %v s, no reads for %v s", report.Metrics["write_outage"], report.Metrics["read_outage"])
+	t.Logf("no writes for %v s, no reads for %v s", report.Metrics["writes_stopped"], report.Metrics["reads_stopped"])
 	if report.Metrics["lost"] != 0 {
 		t.Errorf("lost: %+v", report.Losses)
 	}

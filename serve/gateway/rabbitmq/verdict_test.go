@@ -87,7 +87,7 @@ func (s *session) verdict() (*result.Result, *history.Report) {
 	h.Close(s.live.Now())
 	s.g.Audit(h)
 	j := checker.Judge(&checker.Input{History: h, Duration: s.live.Now(), Ended: s.live.Now(), SLO: sim.Second,
-		OutageThreshold: sim.Second, Promises: s.live.Cluster().Promises()})
+		Promises: s.live.Cluster().Promises()})
 	r := &result.Result{}
 	j.Fill(r)
 	return r, history.Evaluated(h)
@@ -227,17 +227,18 @@ func TestASlowConsumerSetsItsOwnPace(t *testing.T) {
 	s := start(t)
 	p := s.publisher(0)
 	p.declare("q", durable)
-	p.confirmed(3, "", "q", persistent)
-	p.ask(1, basicQos, 60<<16|11, uint32(0), uint16(1), byte(0))
-	p.consume("q")
+	c := s.connect(2, 0, "worker")
+	c.ask(1, basicQos, 60<<16|11, uint32(0), uint16(1), byte(0))
+	c.consume("q")
+	p.confirmed(3, "", "q", persistent) // only now, because a backlog is no load
 	for range 2 {
-		tag := p.take()
+		tag := c.take()
 		s.wait(5 * sim.Second)
-		p.ack(tag)
+		c.ack(tag)
 	}
 	r, _ := s.verdict()
 	require.Empty(t, r.Incidents)
-	require.Equal(t, result.Int(100), r.Metrics["read_served"])
+	require.Equal(t, result.Int(100), r.Metrics["read_availability"])
 }
 
 // The checker's cost grows with the product of queues and subscribers, so a history has a bounded number of each.
