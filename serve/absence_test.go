@@ -83,7 +83,8 @@ func TestAKafkaWorkerThatExitsAtItsFirstErrorIsDown(t *testing.T) {
 			require.Equal(t, "billing", a.Name)
 			require.EqualValues(t, 10, a.Unread)
 			require.Equal(t, result.Int(10), r.Metrics["waiting"])
-			require.Equal(t, r.Ended-a.Interrupted, r.Metrics["read_downtime"])
+			// The first unread message may be due before the server learns of the interruption.
+			require.InDelta(t, (r.Ended - a.Interrupted).Nanoseconds(), r.Metrics["read_downtime"].Nanoseconds(), float64(time.Millisecond))
 			require.Equal(t, result.Pass, r.Verdict)
 			require.Empty(t, Missing(r))
 		})
