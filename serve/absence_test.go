@@ -209,7 +209,7 @@ func TestALibraryThatReconnectsForMetadataIsNoReturn(t *testing.T) {
 			time.Sleep(5 * time.Second)
 		})
 		require.Equal(t, sendsAgain, len(r.NeverReturned) == 0)
-		require.Equal(t, sendsAgain, r.Metrics["write_downtime"] == 0)
+		require.Zero(t, r.Metrics["write_downtime"], "every send was acknowledged")
 	}
 }
 

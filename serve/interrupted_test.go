@@ -105,6 +105,55 @@ func TestAProducerHasFinishedIfItClosesAfterTheRecovery(t *testing.T) {
 	}
 }
 
+func requireAvailable(t *testing.T, r *result.Result) {
+	t.Helper()
+	require.Empty(t, r.Outages)
+	for _, side := range []string{"write", "read"} {
+		require.Zero(t, r.Metrics[side+"_downtime"])
+		require.Equal(t, result.Int(100), r.Metrics[side+"_availability"])
+	}
+}
+
+func TestAProducerWithNothingMoreToSendIsNotDown(t *testing.T) {
+	for name, idle := range map[string]time.Duration{"the fault comes at once": 0, "it comes later": 5 * time.Second} {
+		t.Run(name, func(t *testing.T) {
+			r := kafkaSession(t, func(k *kafkaShop) {
+				for offset := range int64(6) {
+					k.shop.write(1)
+					k.worker.ask(fetch("orders", 5+offset))
+				}
+				time.Sleep(idle)
+				k.inject("reset shop")
+				time.Sleep(30 * time.Second)
+			})
+
+			requireAvailable(t, r)
+			require.Subset(t, r.LowerBounds, []string{"write_downtime", "read_downtime"}, "it may have tried in vain")
+		})
+	}
+}
+
+// The application sends the message again as a new one, which goes to another partition.
+func TestAnUnansweredSendIsNotAwaitedOnceItsProducerIsIdle(t *testing.T) {
+	r := virtual(t, Options{}, func(s *Server, _ func() *client) {
+		k := &kafkaShop{t: t, s: s}
+		c := k.connect("shop")
+		c.ask(&kmsg.CreateTopicsRequest{Version: 7, TimeoutMillis: 5000,
+			Topics: []kmsg.CreateTopicsRequestTopic{{Topic: "two", NumPartitions: 2, ReplicationFactor: -1}}})
+		k.inject("lose-ack")
+		_, err := c.try(produce("two", records(-1, 0, "x")), 200*time.Millisecond)
+		require.Error(t, err)
+
+		q := produce("two", records(-1, 0, "x"))
+		q.Topics[0].Partitions[0].Partition = 1
+		k.connect("shop").ask(q)
+		time.Sleep(30 * time.Second)
+	})
+
+	require.Equal(t, result.Int(1), r.Metrics["unknown"])
+	require.Empty(t, r.Outages)
+}
+
 // The producer was idle at the fault, so only the timestamp shows how long its library has held the record.
 func TestARecordWaitsFromItsTimestamp(t *testing.T) {
 	r := kafkaSession(t, func(k *kafkaShop) {

@@ -156,8 +156,11 @@ func markLowerBounds(r *result.Result, h *history.Report) {
 		note(i18n.T("lost messages are a lower bound, because a producer asks for no acknowledgements, and no server sees what its client drops"), "lost")
 	}
 	if h.UnseenWaits {
-		note(i18n.T("the write downtime is a lower bound, because no server sees whether a disconnected producer is idle or trying to send"),
-			"write_downtime", "write_outage", "writes_stopped")
+		bounds := []string{"write_downtime", "write_outage", "writes_stopped"}
+		if _, hasReads := r.Metrics["read_downtime"]; hasReads { // they wait for the same messages
+			bounds = append(bounds, "read_downtime", "read_outage", "reads_stopped")
+		}
+		note(i18n.T("the downtime is a lower bound, because no server sees whether a disconnected producer is idle or trying to send"), bounds...)
 	}
 	if slices.ContainsFunc(h.History.Stalls, func(s workload.Stall) bool { return !s.Read }) {
 		note(i18n.T("a producer that was sending steadily counts as waiting until its next acknowledgement"))

@@ -13,7 +13,8 @@ import (
 //
 //   - A consumer's work is undone if a message was missed or has waited for more than a second, or if its producer never
 //     returned either.
-//   - A producer's work is undone if its last send failed, or if it was sending steadily and has not finished.
+//   - A producer's work is undone if its last send failed, or if it was sending steadily and has not finished. The
+//     latter adds no downtime, because nothing shows that another message was due.
 //   - For a client that was neither yet, messages must wait in a topic or queue that never had a consumer. This adds no
 //     downtime.
 //
@@ -153,9 +154,13 @@ func (r *Report) findAbsentProducers() (all []Absence, starved []int32) {
 		if at >= r.s.End-maxNormalWait || slices.ContainsFunc(r.s.Producers, func(next *Producer) bool { return next.succeeds(p, at) }) {
 			continue
 		}
-		r.absentSince[i], starved = max(at, 1), append(starved, p.last().Stream)
+		mayHaveFinished := !r.s.isFailure(p.last())
+		if !mayHaveFinished {
+			r.absentSince[i] = max(at, 1)
+		}
+		starved = append(starved, p.last().Stream)
 		if !slices.ContainsFunc(all, func(a Absence) bool { return a.Name == p.Name }) {
-			all = append(all, Absence{Name: p.Name, Producer: true, Interrupted: at, Left: at, MayHaveFinished: !r.s.isFailure(p.last())})
+			all = append(all, Absence{Name: p.Name, Producer: true, Interrupted: at, Left: at, MayHaveFinished: mayHaveFinished})
 		}
 	}
 	return all, starved

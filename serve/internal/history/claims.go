@@ -126,6 +126,9 @@ func (s *Session) Evaluate() *Report {
 		missed:    map[receiptKey]bool{},
 		fanOuts:   map[fanOut]bool{},
 	}
+	for _, p := range s.Producers {
+		s.abandonSends(p)
+	}
 	s.each(r.finishSend) // may add a stream, so it precedes the tables by stream
 	slices.SortStableFunc(r.ended, func(a, b sim.MsgID) int { return cmp.Compare(s.Message(a).Done, s.Message(b).Done) })
 	r.weights = make([]weight, len(s.Streams))
@@ -166,15 +169,34 @@ func (s *Session) explainLosses(id sim.MsgID, m *Message) {
 	}
 }
 
+// abandonSends ends the sends whose response a producer no longer awaits: it has disconnected, or their connection broke and it
+// went on with other messages. Its library may retry them unseen, so they wait until the last of those.
+func (s *Session) abandonSends(p *Producer) {
+	var newest *Message // of those that were acknowledged
+	for i := range slices.Backward(p.Messages) {
+		m := &p.Messages[i]
+		if newest == nil && m.Answer.Outcome == models.Acked {
+			newest = m
+		}
+		if m.Answer.Outcome != models.Pending {
+			continue
+		}
+
+		until := p.Left
+		broken, hasBroken := s.Breaks[m.Conn]
+		if hasBroken && newest != nil && newest.Due >= broken {
+			until = min(until, newest.Done)
+		}
+		if until != workload.Never {
+			m.Answer, m.Done = models.Answer{Outcome: models.Unknown, Partition: -1, Offset: -1}, max(m.Sent, until)
+		}
+	}
+}
+
 // finishSend prepares a message for evaluation. Afterwards it has a stream and, if it was acknowledged and not released, at
 // least one copy. It is in r.ended unless its producer still waits for the response.
 func (r *Report) finishSend(id sim.MsgID, m *Message) {
 	s := r.s
-	left := s.Producers[id.Producer()].Left
-	if m.Answer.Outcome == models.Pending && left != workload.Never { // the producer disconnected without a response
-		m.Answer = models.Answer{Outcome: models.Unknown, Partition: -1, Offset: -1}
-		m.Done = max(m.Sent, left)
-	}
 	if m.Answer.Outcome != models.Pending {
 		r.ended = append(r.ended, id)
 	}
