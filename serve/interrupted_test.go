@@ -154,6 +154,25 @@ func TestAnUnansweredSendIsNotAwaitedOnceItsProducerIsIdle(t *testing.T) {
 	require.Empty(t, r.Outages)
 }
 
+// Two messages a second: ten are acknowledged, and the ten of the five seconds between them never reach a server.
+func TestAStalledProducerCostsWritesAndReadsAlike(t *testing.T) {
+	r := kafkaSession(t, func(k *kafkaShop) {
+		k.inject("reset shop")
+		time.Sleep(4900 * time.Millisecond)
+		k.shop = k.connect("shop")
+		for offset := range int64(5) {
+			require.Zero(t, k.shop.store(records(-1, 0, "x")))
+			k.worker.ask(fetch("orders", 5+offset))
+			time.Sleep(500 * time.Millisecond)
+		}
+	})
+
+	for side, available := range map[string]string{"write": "50", "read": "33"} { // the first five were the worker's backlog
+		require.Equal(t, "5", r.Metrics[side+"_downtime"].Fixed(0), side)
+		require.Equal(t, available, r.Metrics[side+"_availability"].Fixed(0), side)
+	}
+}
+
 // The producer was idle at the fault, so only the timestamp shows how long its library has held the record.
 func TestARecordWaitsFromItsTimestamp(t *testing.T) {
 	r := kafkaSession(t, func(k *kafkaShop) {

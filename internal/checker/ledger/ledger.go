@@ -83,6 +83,7 @@ func New(run Run) *Ledger {
 	}
 	for p := range l.h.Producers {
 		l.accountWrites(p)
+		l.addAbsences(p)
 	}
 	l.accountReads()
 	l.harms.addFindings(run.Findings, l.run.Ended)

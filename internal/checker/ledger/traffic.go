@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"math"
+	"sort"
 
 	"github.com/mqsim/mqsim/internal/checker/outage"
 	"github.com/mqsim/mqsim/models"
@@ -74,7 +75,6 @@ func (l *Ledger) yieldWrites(yield func(*outage.Message) bool) {
 			return
 		}
 	}
-	yieldAll(l.listAbsences(false), yield)
 }
 
 // findRelease returns when the broker took an acknowledged message. One that needs no response may only have reached a socket buffer.
@@ -117,8 +117,10 @@ func (l *Ledger) yieldReads(storedOnly bool, yield func(*outage.Message) bool) {
 				return
 			}
 		}
+		if !yieldAll(l.listAbsences(true, r.group, l.h.Groups[r.group].AbsentSince), yield) {
+			return
+		}
 	}
-	yieldAll(l.listAbsences(true), yield)
 }
 
 // describeDelivery fills in how the subscriber awaited a delivery. It reports false for one that is no success, such as a duplicate.
@@ -167,7 +169,7 @@ func (r *reader) describeWait(m *outage.Message, id sim.MsgID, s *workload.Send,
 func (r *reader) adopt(m *outage.Message, start sim.Time) {
 	deferral := r.h.Producers[m.Client].Deferral
 	m.Due += deferral
-	m.Since, m.Sent = max(m.Due, start), max(m.Sent+deferral, start)
+	m.Since, m.Sent = max(m.Since+deferral, start), max(m.Sent+deferral, start)
 	m.End += deferral
 	m.Client, m.Part = int32(r.group), r.partOf(m.Part)
 	m.Served = false
@@ -181,7 +183,7 @@ func (r *reader) addFailedSends(producer int) {
 	start := r.start[producer]
 	for _, m := range r.failures[producer] {
 		isDelivered := m.ID.Seq() != unsentSeq && r.h.Received(r.group, m.ID) > 0
-		if start < r.run.Duration && !isDelivered && m.End >= start && m.Due < r.until {
+		if start < r.run.Duration && !isDelivered && m.End >= start && m.Since < r.until {
 			r.adopt(&m, start)
 			m.End = max(m.Since, min(m.End, r.until))
 			r.unserved = append(r.unserved, m)
@@ -189,31 +191,44 @@ func (r *reader) addFailedSends(producer int) {
 	}
 }
 
-// listAbsences returns the waits of a served session that no message shows, because a fault kept their client away.
-func (l *Ledger) listAbsences(read bool) (list []outage.Message) {
+// addAbsences notes the waits of a served session that no message shows, because a fault kept their producer away.
+func (l *Ledger) addAbsences(producer int) {
+	for _, m := range l.listAbsences(false, producer, l.h.Producers[producer].AbsentSince) {
+		if m.Resumed {
+			m.Weight = l.estimateUnsent(&m)
+		}
+		l.failures[producer] = append(l.failures[producer], m)
+	}
+}
+
+// estimateUnsent returns how many messages a stalled producer would have sent, at the rate of an equally long time before.
+func (l *Ledger) estimateUnsent(stall *outage.Message) int64 {
+	sends, length := l.h.Sends(int(stall.Client)), stall.End-stall.Due
+	from := max(stall.Due-length, sends[0].Due)
+
+	var count int64
+	for i := sort.Search(len(sends), func(i int) bool { return sends[i].Due >= from }); i < len(sends) && sends[i].Due < stall.Due; i++ {
+		if stall.Part == workload.NoPart || sends[i].FirstPart() == stall.Part {
+			count++
+		}
+	}
+	window := max(1, int64((stall.Due-from)/sim.Millisecond))
+	return (count*int64(length/sim.Millisecond) + window/2) / window
+}
+
+// listAbsences returns the stalls of a producer or a subscriber, and its wait until the end if it has been absent since some time.
+func (l *Ledger) listAbsences(read bool, client int, since sim.Time) (list []outage.Message) {
 	for _, s := range l.h.Stalls {
-		if s.Read == read {
-			m := newAbsence(s.Client, s.Part, s.From, s.To)
+		if s.Read == read && s.Client == client {
+			m := newAbsence(client, s.Part, s.From, s.To)
 			m.Resumed = true
 			list = append(list, m)
 		}
 	}
-
-	add := func(client int, since sim.Time) {
-		if since > 0 {
-			m := newAbsence(client, workload.NoPart, since, l.run.Ended)
-			m.Due = l.run.Ended // no message overtakes it
-			list = append(list, m)
-		}
-	}
-	if read {
-		for g, info := range l.h.Groups {
-			add(g, info.AbsentSince)
-		}
-		return list
-	}
-	for p, info := range l.h.Producers {
-		add(p, info.AbsentSince)
+	if since > 0 {
+		m := newAbsence(client, workload.NoPart, since, l.run.Ended)
+		m.Due = l.run.Ended // no message overtakes it
+		list = append(list, m)
 	}
 	return list
 }
