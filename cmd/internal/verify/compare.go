@@ -18,13 +18,16 @@ type Criterion struct {
 	slack  int64
 }
 
-// Criteria are the metrics that decide a verdict, in the order of reports.
+// Criteria are the metrics that decide a verdict, in the order of reports. Availability is none, because it also counts
+// messages that are only slow, and the brokers share one machine.
 var Criteria = []Criterion{
-	{"writes_stopped", "total write downtime", true, 1},
-	{"deliveries_stopped", "total read downtime", true, 1},
 	{"write_downtime", "write downtime", true, 1},
 	{"read_downtime", "read downtime", true, 1},
-	{"read_lagging", "consumer lag", true, 1},
+	{"write_outage", "longest write outage", true, 1},
+	{"read_outage", "longest read outage", true, 1},
+	{"writes_stopped", "all writes down", true, 1},
+	{"reads_stopped", "all reads down", true, 1},
+	{"peak_lag", "peak lag", false, 5},
 	{"lost", "lost messages", false, 5},
 	{"skipped", "skipped or unread", false, 5},
 	{"duplicates", "duplicates", false, 5},
@@ -42,18 +45,19 @@ func (f Criterion) IsLoss() bool { return f.Metric == "lost" || f.Metric == "ski
 // unbounded is the upper end of an accepted range that has none.
 const unbounded result.Number = math.MaxInt64
 
-// shortestLag is the least lag that a run reports, so a prediction of none stands for anything below it.
-const shortestLag result.Number = 2_000_000 // 2 s
+// coldStart is how many seconds of the load a real consumer may fall behind while its JVM warms up.
+const coldStart = 2
+
+// slack returns the least tolerance.
+func (x Figure) slack() result.Number { return max(result.Int(CriterionOf(x.Metric).slack), x.coldLag) }
 
 // accepted returns the range of the predictions, widened by the tolerance. Whether anything is lost at all must be as some
 // seed has predicted.
 func (x Figure) accepted() (low, high result.Number) {
 	f := CriterionOf(x.Metric)
 	low, high = slices.Min(x.Predicted), slices.Max(x.Predicted)
-	tolerance := max(median(x.Predicted)/4, result.Int(f.slack))
+	tolerance := max(median(x.Predicted)/4, x.slack())
 	switch {
-	case x.Metric == "read_lagging" && high == 0:
-		return 0, shortestLag + tolerance
 	case f.IsLoss() && high == 0:
 		return 0, 0
 	case x.AnyOrNone:
@@ -77,7 +81,7 @@ func (x Figure) isTooWide() bool {
 	if x.AnyOrNone {
 		return low == 0 && high > 0
 	}
-	return high > 4*max(low, result.Int(CriterionOf(x.Metric).slack))
+	return high > 4*max(low, x.slack())
 }
 
 func median(values []result.Number) result.Number {
@@ -94,6 +98,9 @@ func (p *Prediction) Compare(actual *realrun.Outcome) bool {
 			continue
 		}
 		out := Figure{Metric: f.Metric, AnyOrNone: p.dropsUnflushed && f.IsLoss()}
+		if rate := actual.Metrics["offered_rate"]; f.Metric == "peak_lag" && !rate.IsNever() {
+			out.coldLag = coldStart * rate
+		}
 		for _, run := range p.Runs {
 			out.Predicted = append(out.Predicted, run.Metrics[f.Metric])
 		}

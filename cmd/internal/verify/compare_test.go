@@ -120,7 +120,7 @@ func TestVerdictsOfEditedRuns(t *testing.T) {
 }
 
 func TestTolerance(t *testing.T) {
-	downtime, lost, lag := CriterionOf("write_downtime"), CriterionOf("lost"), CriterionOf("read_lagging")
+	downtime, lost := CriterionOf("write_downtime"), CriterionOf("lost")
 	for _, c := range []struct {
 		Criterion
 		actual, low, high int64
@@ -128,7 +128,6 @@ func TestTolerance(t *testing.T) {
 	}{
 		{downtime, 25, 16, 20, true}, {downtime, 26, 16, 20, false}, {downtime, 10, 16, 20, false}, {downtime, 1, 0, 0, true},
 		{lost, 1, 0, 0, false}, {lost, 0, 1, 2, false}, {lost, 7, 0, 2, true},
-		{lag, 3, 0, 0, true}, {lag, 4, 0, 0, false}, {lag, 6, 4, 4, false},
 	} {
 		x := Figure{Metric: c.Metric, Predicted: []result.Number{result.Int(c.high), result.Int(c.low)}}
 		require.Equal(t, c.want, x.Accepts(result.Int(c.actual)), "%+v", c)
@@ -142,14 +141,20 @@ func TestEachPrintedHarmCanDiffer(t *testing.T) {
 		want              Verdict
 	}{
 		{"writes_stopped", 0, 20, Differs},
-		{"deliveries_stopped", 3, 30, Differs},
-		{"read_lagging", 0, 48, Differs},
+		{"reads_stopped", 3, 30, Differs},
+		{"write_outage", 10, 20, Differs},
+		{"read_outage", 10, 20, Differs},
+		{"write_downtime", 10, 38, Differs},
+		{"read_downtime", 10, 38, Differs},
+		{"peak_lag", 0, 41, Differs},
+		{"peak_lag", 0, 40, Agrees}, // what is due while a consumer warms up
 		{"skipped", 0, 1, Differs},
 		{"duplicates", 100, 0, Differs},
 		{"duplicates", 4, 0, Agrees}, // so few may or may not be in flight
 	} {
 		run := &result.Result{Ended: result.Int(60), Metrics: result.Metrics{c.metric: result.Int(c.predicted)}}
-		s := &System{Blind: &Prediction{Runs: []*result.Result{run}}, Real: &realrun.Outcome{Metrics: result.Metrics{c.metric: result.Int(c.actual)}}}
+		actual := result.Metrics{c.metric: result.Int(c.actual), "offered_rate": result.Int(20)}
+		s := &System{Blind: &Prediction{Runs: []*result.Result{run}}, Real: &realrun.Outcome{Metrics: actual}}
 		s.conclude()
 		require.Equal(t, c.want, s.Verdict, "%+v", c)
 	}

@@ -91,6 +91,8 @@ type Figure struct {
 	TooWide bool `json:"too_wide,omitempty"`
 	// AnyOrNone says that only whether there is a loss is compared. How much a power loss takes depends on the kernel's writeback.
 	AnyOrNone bool `json:"any_or_none,omitempty"`
+
+	coldLag result.Number // the messages of coldStart, for peak_lag
 }
 
 // Operation has the result of an operation for each seed.
