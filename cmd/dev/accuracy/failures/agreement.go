@@ -17,7 +17,7 @@ type cellFigures struct {
 	Undelivered int64         `json:"undelivered,omitempty"`
 	LossPeriod  result.Number `json:"loss_period,omitempty"`
 	Stuck       impact.Reach  `json:"stuck,omitempty"`
-	// Longest is the longest downtime of any client, and Stopped that of all producers or all consumers.
+	// Longest is the longest outage of any client, and Stopped that of all producers or all consumers.
 	Longest result.Number `json:"longest"`
 	Stopped result.Number `json:"stopped"`
 }
@@ -135,7 +135,7 @@ func judgePresence(shown, happened, isRace bool) agreement {
 
 // accepts applies verify's tolerance for seconds.
 func (p cellPrediction) accepts(actual cellFigures, seconds func(cellFigures) result.Number) bool {
-	figure := verify.Figure{Metric: "write_downtime"}
+	figure := verify.Figure{Metric: "write_outage"}
 	for _, f := range p.Seeds {
 		figure.Predicted = append(figure.Predicted, seconds(f))
 	}

@@ -200,11 +200,13 @@ func (c *realCase) arguments() string {
 }
 
 // today compares the run with today's models.
-func (c *realCase) today(ctx context.Context) (*verify.Prediction, error) {
-	p, err := c.plan.Predict(ctx, c.latest.Real)
+func (c *realCase) today(ctx context.Context) (*verify.Prediction, comparison, error) {
+	actual := *c.latest.Real
+	actual.Metrics = translateMetrics(actual.Metrics)
+	p, err := c.plan.Predict(ctx, &actual)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
-	p.Compare(c.latest.Real)
-	return p, nil
+	p.Compare(&actual)
+	return p, compare(p, actual.Metrics), nil
 }

@@ -58,11 +58,11 @@ func TestRealRuns(t *testing.T) {
 				testflag.Campaign(t)
 			}
 			testflag.OneIn(t, 4)
-			today, err := c.today(t.Context())
+			today, figures, err := c.today(t.Context())
 			require.NoError(t, err)
 			require.Empty(t, today.Doubts())
 			require.NotEmpty(t, today.Figures)
-			requireListed(t, c.Differs, compare(today, c.latest.Real.Metrics))
+			requireListed(t, c.Differs, figures)
 			for _, op := range today.Operations {
 				require.True(t, op.Agrees, op.Name)
 			}

@@ -171,7 +171,7 @@ func wordRange(show result.Show, all []cellFigures) i18n.Text {
 		pattern = i18n.Text{En: "down for the whole fault, %s / %s and %s", Zh: "故障期间始终中断，%s / %s，%s"}
 	}
 	return format(pattern, span("writes_stopped", func(f cellFigures) result.Number { return f.Stopped }),
-		span("write_downtime", func(f cellFigures) result.Number { return f.Longest }), text)
+		span("write_outage", func(f cellFigures) result.Number { return f.Longest }), text)
 }
 
 // listCellRuns returns a row for each run, and then today's differences.

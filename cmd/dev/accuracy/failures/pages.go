@@ -131,7 +131,7 @@ func runsSection(cases []*realCase) string {
 		"That score is not blind, because the models were corrected from most of these runs.\n\n", len(calm), len(conclusive(cases)))
 	for _, c := range cases {
 		for _, metric := range slices.Sorted(maps.Keys(c.Differs)) {
-			fmt.Fprintf(&b, "- `%s`, %s: %s\n", c.report.Scenario, verify.CriterionOf(metric).Label, c.Differs[metric].Reason)
+			fmt.Fprintf(&b, "- `%s`, %s: %s\n", c.report.Scenario, criterionOf(metric).Label, c.Differs[metric].Reason)
 		}
 	}
 	return b.String()
@@ -162,18 +162,18 @@ func (c *realCase) outcome() string {
 		return wordDoubt(c.stored)
 	}
 	var cells []string
-	for _, e := range c.blind() {
+	for i, e := range c.blind() {
 		if !e.affected() {
 			continue
 		}
-		f := verify.CriterionOf(e.metric)
+		f := criterionOf(e.metric)
 		value := func(values ...result.Number) string { return f.Format("en", values...) }
 		cell := fmt.Sprintf("%s %s (%s; %s)", f.Label, value(e.real), value(e.median()), value(e.seeds...))
 		if e.surprise() {
 			cell = "**" + cell + "**"
 		}
 		if c.Again != "" {
-			cell += ", second run " + value(c.latest.Real.Metrics[e.metric])
+			cell += ", second run " + value(c.latest.Real.Metrics[c.stored.Blind.Figures[i].Metric])
 		}
 		cells = append(cells, cell)
 	}

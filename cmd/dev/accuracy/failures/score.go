@@ -30,7 +30,15 @@ func compare(p *verify.Prediction, actual result.Metrics) (c comparison) {
 	return c
 }
 
-func (c *realCase) blind() comparison { return compare(c.stored.Blind, c.stored.Real.Metrics) }
+func (c *realCase) blind() comparison {
+	figures := compare(c.stored.Blind, c.stored.Real.Metrics)
+	if c.stored.Real.Metrics.HasEarlierMeasure() {
+		for i, e := range figures {
+			figures[i].metric = cmp.Or(blindNames[e.metric], e.metric)
+		}
+	}
+	return figures
+}
 
 func (e estimate) median() result.Number {
 	return slices.Sorted(slices.Values(e.seeds))[len(e.seeds)/2]
@@ -49,11 +57,11 @@ func (e estimate) surprise() bool {
 	low, high := slices.Min(e.seeds), slices.Max(e.seeds)
 	beyond := max(low-e.real, e.real-high)
 	switch {
-	case verify.CriterionOf(e.metric).IsLoss() && (e.real == 0 || high == 0):
+	case criterionOf(e.metric).IsLoss() && (e.real == 0 || high == 0):
 		return beyond > 0
 	case e.anyOrNone:
 		return false
-	case verify.CriterionOf(e.metric).Time:
+	case criterionOf(e.metric).Time:
 		return beyond > max(e.real/10, result.Int(1))
 	}
 	return beyond > max(e.real/10, result.Int(5))
@@ -129,9 +137,12 @@ func scoreRow(name string, runs []comparison) string {
 // scoreMetrics returns a table with a row for each metric.
 func scoreMetrics(runs []comparison) string {
 	table := "| metric | figures that are not zero | outside the predicted range | medians within 25 % | a perfect model |\n|---|--:|--:|--:|--:|\n"
-	for _, f := range verify.Criteria {
+	for _, f := range scored {
 		figures := slices.DeleteFunc(slices.Concat(runs...), func(e estimate) bool { return e.metric != f.Metric || !e.affected() })
 		affected := len(figures)
+		if affected == 0 {
+			continue
+		}
 		surprises := len(slices.DeleteFunc(figures, func(e estimate) bool { return !e.surprise() }))
 		medians := "not scored | "
 		if own, best := count(runs, f.Metric), count(perfect(runs), f.Metric); own.figures > 0 {
@@ -158,13 +169,13 @@ func scoreToday(ctx context.Context, cases []*realCase) (string, error) {
 	var today []comparison
 	var surprises strings.Builder
 	for _, c := range conclusive(cases) {
-		p, err := c.today(ctx)
+		_, figures, err := c.today(ctx)
 		if err != nil {
 			return "", err
 		}
-		today = append(today, compare(p, c.latest.Real.Metrics))
-		for _, e := range today[len(today)-1] {
-			if f := verify.CriterionOf(e.metric); e.surprise() {
+		today = append(today, figures)
+		for _, e := range figures {
+			if f := criterionOf(e.metric); e.surprise() {
 				fmt.Fprintf(&surprises, "%s, %s %s, %s: real %s, seeds %s\n", c.File, c.stored.Name, c.stored.Version, e.metric,
 					f.Format("en", e.real), f.Format("en", e.seeds...))
 			}
