@@ -54,9 +54,11 @@ const (
 	agrees agreement = iota
 	notReproduced
 	differs
+	// notCompared is only listed, for a downtime that differs because an earlier release has measured the real one.
+	notCompared
 )
 
-var agreementNames = []string{agrees: "agrees", notReproduced: "not reproduced", differs: "differs"}
+var agreementNames = []string{agrees: "agrees", notReproduced: "not reproduced", differs: "differs", notCompared: "not compared"}
 
 func (a agreement) String() string { return agreementNames[a] }
 

@@ -44,6 +44,10 @@ func TestCells(t *testing.T) {
 			testflag.OneIn(t, 6)
 			today, err := c.predict(t.Context(), verify.DefaultSeeds())
 			require.NoError(t, err)
+			if listed.Downtime == notCompared {
+				require.True(t, c.runs[0].Systems[0].Real.Metrics.HasEarlierMeasure())
+				listed.Downtime = differs
+			}
 			require.Equal(t, listed.standing, today.judge(c.listConclusive()...))
 		})
 	}

@@ -12,15 +12,7 @@
 - {file: unclean-election, case: "unclean election of a stale follower"}
 - {file: rolling-deployment, case: "consumers restarted in turn"}
 - {file: group-upgrade, case: "a group migrates to the KIP-848 protocol"}
-- file: consumer-group
-  case: one of three busy consumers killed
-  differs:
-    read_downtime:
-      min: 7   # the session timeout, less a heartbeat interval
-      max: 21   # the rest of the load
-      reason: >-
-        The real partition had no reader for 12 s. The run did not record who owned it, so that counts as lag:
-        its next consumer was busy with another one.
+- {file: consumer-group, case: "one of three busy consumers killed"}
 
 - {file: failover, system: rocketmq, case: "master killed"}
 - {file: master-down, case: "master killed; two queues with a backlog"}
@@ -32,7 +24,15 @@
 - {file: dledger-switch, case: "DLedger; leader killed"}
 - {file: groups-or-failover, case: "controller; master killed"}
 - {file: controller-two-masters, case: "controller; master partitioned from all servers"}
-- {file: producer-cut-from-primary, case: "a producer partitioned from one of two groups"}
+- file: producer-cut-from-primary
+  case: a producer partitioned from one of two groups
+  differs:
+    write_outage:
+      min: 27   # the partition, give or take one sendMsgTimeout
+      max: 33
+      reason: >-
+        The rule of that day ended an outage once retries succeeded on the other group, before the partition healed. Today it lasts while
+        messages wait for the first group. The history was not stored.
 - file: route-staleness
   case: one of two groups unreachable
   differs:
@@ -47,7 +47,7 @@
   again: route-staleness-latency-5-again
   case: one of two groups unreachable; `sendLatencyFaultEnable`
   differs:
-    write_downtime:
+    write_outage:
       min: 3   # one sendMsgTimeout
       max: 6   # and less than a second one
       reason: >-
@@ -63,16 +63,7 @@
         The real consumer took 10 ms per message, not 9, so its backlog stayed at the flow control limit, where pulls commit less often.
         With `process: 10.1ms`, five seeds give 2 to 20.
 
-- file: failover
-  system: rabbitmq-classic
-  case: classic queue; node killed
-  differs:
-    read_lagging:
-      min: 0
-      max: 54.8   # all 2,105 messages, at 26 ms each
-      reason: >-
-        The real consumer was behind too, with 2,061 late deliveries, but the checker of that day counted the time as degraded reads.
-        The history was not stored.
+- {file: failover, system: rabbitmq-classic, case: "classic queue; node killed"}
 - {file: confirm-or-nothing, case: "classic queue; node killed"}
 - {file: durable-matrix, case: "classic queue, transient messages; node restarted"}
 - {file: khepri-partition, case: "classic queues, Khepri; network partition"}
@@ -109,70 +100,56 @@
 - {file: comparison-crash-rocketmq-async, case: "comparison: asynchronous master killed"}
 - {file: comparison-crash-rocketmq-sync-2m2s, case: "comparison: one of two masters killed"}
 - {file: comparison-crash-rocketmq-failover, case: "comparison: master killed; controller mode"}
-- file: comparison-crash-rabbitmq-classic
-  case: "comparison: node of a classic queue killed"
-  differs:
-    read_lagging:
-      min: 3   # the initial backlog is read until the kill
-      max: 6
-      reason: >-
-        The real consumers worked off the backlog until the kill, and for 4 s after the restart, as in the model. The real figure
-        also includes the outage between the two.
-- file: comparison-crash-rabbitmq-mirrored
-  case: "comparison: master of a mirrored queue killed"
-  differs:
-    read_lagging:
-      min: 8   # 240 messages, at 30 less 3 a second
-      max: 10
-      reason: >-
-        The histories agree: 228 real messages of the initial backlog waited until 8.8 s, and 231 simulated ones until 9.0 s. Why the
-        real ones did not count as lag is not known.
+- {file: comparison-crash-rabbitmq-classic, case: "comparison: node of a classic queue killed"}
+- {file: comparison-crash-rabbitmq-mirrored, case: "comparison: master of a mirrored queue killed"}
 - {file: comparison-crash-rabbitmq-quorum, case: "comparison: leader of a quorum queue killed"}
 - file: comparison-isolated-kafka-acks-1
   case: "comparison: leader isolated; `acks=1`"
   differs:
-    deliveries_stopped:
+    reads_stopped: &divided-by-duplicates
       min: 55   # from the end of the backlog, at 25 s, until the repair, at 88 s
-      max: 85   # and until TCP retransmits
+      max: 109   # until TCP retransmits, at 110 s, and the 240 messages of the backlog are processed again, at 100 ms each
       reason: >-
         No new message was delivered from 26 s to 93 s in the real run either. But another consumer got the partition at 56 s, and read the
-        first 250 messages again. Those duplicates divided the stop.
+        first 250 messages again. Those duplicates divided the stop by the rule of that day. Today a duplicate ends no outage.
+    read_outage: *divided-by-duplicates
 - {file: comparison-isolated-kafka-acks-all, case: "comparison: leader isolated; `acks=all`"}
 - {file: comparison-isolated-kafka-fsync, case: "comparison: leader isolated; fsync"}
 - file: comparison-isolated-rocketmq-async
   case: "comparison: asynchronous master isolated"
   differs:
-    deliveries_stopped: &late-start
+    reads_stopped: &late-start
       min: 0
       max: 1   # the interval of a producer's sends
       reason: >-
         The real consumer reported its queue at 4.6 s, and got its first message at 13.3 s. It then read without a break, during the
         whole partition. Simulated consumers are ready when the load begins.
-    read_downtime: *late-start
-    read_lagging:
-      min: 32   # 240 messages, at 10 less 3 a second
-      max: 36
-      reason: The real consumer started 13 s late, so its backlog was larger.
-- {file: comparison-isolated-rocketmq-sync-2m2s, case: "comparison: one of two masters isolated"}
+    read_outage: *late-start
+- file: comparison-isolated-rocketmq-sync-2m2s
+  case: "comparison: one of two masters isolated"
+  differs:
+    write_outage:
+      min: 3   # one sendMsgTimeout
+      max: 9   # and one for each of the three producers in a row
+      reason: >-
+        The producers avoid the isolated master, and try it again now and then. The rule of that day joined those failures into one outage,
+        and today they are many short ones. The history was not stored.
+    read_outage:
+      min: 0
+      max: 0
+      reason: >-
+        The rule of that day counted the time in which a queue was idle because its writes were down. The failed sends are delivered anyway,
+        so today no reader waits for them.
 - {file: comparison-isolated-rocketmq-failover, case: "comparison: master isolated; controller mode"}
-- {file: comparison-isolated-rabbitmq-classic, case: "comparison: node of a classic queue isolated"}
-- file: comparison-isolated-rabbitmq-mirrored
-  case: "comparison: master of a mirrored queue isolated"
+- file: comparison-isolated-rabbitmq-classic
+  case: "comparison: node of a classic queue isolated"
   differs:
-    read_lagging:
-      min: 17   # the initial backlog, at the rate of the consumers that still get messages
-      max: 20
-      reason: >-
-        The histories agree: 212 real messages of the initial backlog waited until 18.2 s, and 216 simulated ones until 18.5 s. The real
-        figure counts only the later backlog; why is not known.
-- file: comparison-isolated-rabbitmq-quorum
-  case: "comparison: leader of a quorum queue isolated"
-  differs:
-    read_lagging:
-      min: 8   # the rest of the initial backlog, after the election
-      max: 10
-      reason: >-
-        The histories agree: the backlog is read until 3 s, and from 10 s to 19 s. The real figure also includes the election between the two.
+    writes_stopped:
+      min: 0
+      max: 1.1   # the interval of a producer's sends
+      reason: One producer kept working, at one message a second. The rule of that day counted the time between two of its acknowledgements.
+- {file: comparison-isolated-rabbitmq-mirrored, case: "comparison: master of a mirrored queue isolated"}
+- {file: comparison-isolated-rabbitmq-quorum, case: "comparison: leader of a quorum queue isolated"}
 - {file: comparison-split-kafka-acks-1, case: "comparison: leader isolated, then restarted; `acks=1`"}
 - {file: comparison-split-rocketmq-failover, case: "comparison: master isolated, then restarted; controller mode"}
 - {file: comparison-split-rabbitmq-mirrored, case: "comparison: master of a mirrored queue isolated for 72 s, then restarted"}

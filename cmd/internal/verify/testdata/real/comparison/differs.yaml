@@ -1,4 +1,5 @@
 # The cells that today's models do not agree with. `loss` and `downtime` are "differs" or "not reproduced", for the entry in that table.
+# A downtime is "not compared" if only the earlier measure of its real runs makes it differ.
 blackout/rocketmq-dledger:
   loss: not reproduced
   reason: >-
@@ -10,6 +11,11 @@ blackout/rocketmq-failover:
   reason: >-
     The model loses what a slave had acknowledged and not yet flushed, a few milliseconds' worth, and on some seeds nothing.
     The real hosts are not stopped at one instant, so a flush can still save those messages. This is inferred, and not seen in a log.
+dead/rocketmq-sync-2m2s:
+  downtime: not compared
+  reason: >-
+    The producers avoid the dead master, and try it again now and then. The rule of that day joined those failures into outages of up to 39 s in the real run,
+    and 22 to 42 s in the model. Today they are many short outages. 67 real sends failed, and 43 to 65 were predicted.
 isolated/rocketmq-async:
   downtime: differs
   reason: >-
@@ -23,6 +29,11 @@ isolated/rocketmq-failover:
     As in the model, the isolated master returned `SEND_OK` for about 30 waiting sends when it dropped its slaves, 20 s after the fault.
     In each run, all three real consumers were still reading from it and received them at once, so none counts as lost.
     The cluster did erase 31, 30 and 29 of them. The model loses those whose consumer has already refreshed its route.
+isolated/rocketmq-sync-2m2s:
+  downtime: not compared
+  reason: >-
+    As in `dead`, the rule of that day joined the failed tries of the isolated master: into 145 s in the real run, and 123 to 146 s in the model.
+    237 real sends failed, and 191 to 221 were predicted.
 rolling/kafka-acks-1:
   loss: differs
   reason: >-

@@ -1,11 +1,5 @@
 # Each figure of a random run that surprises today's models, by run and metric, with the reason and the bounds of every seed's prediction.
 
-seed-2:
-  read_downtime:
-    min: 0
-    max: 1.3   # the real figure
-    reason: >-
-      Real reads stopped for 1.3 s, which is just above the second from which a stop counts as downtime. No simulated stop reaches that second.
 seed-39:
   duplicates:
     min: 0
@@ -14,11 +8,6 @@ seed-39:
       In a repeat of the run, the duplicates were publishes that had waited in the socket of the paused n3, and that the producer had sent again.
       When n3 resumed, they reached the old master before n3 promoted its own mirror.
       In the model, fewer of them arrive: only those that n3 handles before it updates the queue's record.
-seed-44:
-  read_downtime:
-    min: 17     # nearly the whole crash of the consumer
-    max: 24.9   # the real figure
-    reason: Real reads were down 2.7 s longer than on any seed, which is just beyond the tolerance. The cause is not known.
 seed-50:
   duplicates:
     min: 154   # the real figure
@@ -38,10 +27,6 @@ seed-66:
     reason: >-
       A race: a repeat of the run lost nothing. After a three-way split, the real autoheal restarted only n1, and left n2 and n3 apart.
       A boot into a split cluster makes one master unreachable. On no seed does autoheal leave a side out.
-  read_lagging:
-    min: 0
-    max: 7.3   # all 660 messages, at 11 ms each
-    reason: The simulated consumer works off the backlog that the real cluster had lost.
 seed-77:
   skipped:
     min: 0
@@ -57,25 +42,32 @@ seed-78:
       Without confirms, what the socket takes behind the partition is lost. The real socket blocked after 64 messages of 200 B, and the smallest
       simulated buffer takes 93.
 seed-88:
-  deliveries_stopped: &slow-restart
+  read_outage:
     min: 3      # the delay of a group's first rebalance
     max: 10.4   # the real figure
     reason: Three real brokers restarted at once on two cores, and served about 2 s later than the simulated ones. The consumer waited for them.
-  read_lagging: *slow-restart
+  reads_stopped:
+    min: 0
+    max: 10.4   # the real figure
+    reason: &own-start >-
+      The consumers start during the load. The rule of that day counted the time until their first delivery as a stop of all reads.
+      Today it is their own time.
 seed-89:
   writes_stopped: &capped-boot
     min: 6.4    # the fault and the first boot
     max: 11.9   # the real figure
     reason: &capped-boot-reason Three real brokers restarted at once, in 6.5 to 8.6 s. The prediction caps that at the 3.6 s of their first boot.
-  write_downtime: *capped-boot
+  write_outage: *capped-boot
   failed_sends: {min: 192, max: 344, reason: *capped-boot-reason}   # 30/s for those times
-  deliveries_stopped: &skipped-heartbeat
+  reads_stopped: &skipped-heartbeat
     min: 0
     max: 1.1   # a pull is repeated after 1 s
     reason: >-
       A race. The real consumer's first rebalance found another heartbeat under way, and skipped its own. The broker rejected its pulls
       for their newer subscription until the next periodic heartbeat.
-  read_downtime: *skipped-heartbeat
+  read_outage: *skipped-heartbeat
+seed-90:
+  reads_stopped: {min: 0, max: 4.7, reason: *own-start}   # the real figure
 seed-92:
   lost:
     min: 1    # the real figure
@@ -90,18 +82,13 @@ seed-95:
     reason: &ghost-member >-
       When the real master resumed, it handled a heartbeat of the crashed consumer after the close of its connection, and kept it as a member.
       The restarted consumer therefore got only one of the two queues.
-  read_downtime: {min: 0, max: 24.1, reason: *ghost-member}   # the pause and the consumer's crash
+  read_outage: {min: 19.2, max: 71.2, reason: *ghost-member}   # from the time without a master to the real figure
   lost:
     min: 0
     max: 0
     reason: >-
       The real slave was three messages behind at the kill, and the last of them had not been consumed either.
       The simulated consumer receives each message that the slave lacks.
-seed-97:
-  read_downtime:
-    min: 0
-    max: 1.1   # the real figure
-    reason: The real consumer tried the dead leader about once a second, and one message waited for 1.03 s. Downtime counts from 1 s.
 seed-105:
   lost:
     min: 64    # the real figure
@@ -123,10 +110,17 @@ seed-120:
       never confirmed. In the model all reach that master and are confirmed. Why they differed is not known.
   failed_sends: {min: 0, max: 202, reason: *unconfirmed-after-pause}   # 10/s for the whole pause
 seed-130:
-  write_downtime:
+  write_outage:
     min: 0
     max: 1.1   # the real figure
     reason: One real send waited for just over 1 s during the rolling restart, and downtime counts from 1 s. Simulated sends wait for up to 1 s.
+seed-132:
+  reads_stopped:
+    min: 23.1   # the real figure
+    max: 31.9   # from the first pause to the end of the last
+    reason: >-
+      When the real consumer resumed, it processed what it had prefetched, and then waited for the queue again. That break divided the stop
+      by the rule of that day. Today a break within the SLO does not, and the real read outage of 28.5 s is as predicted.
 seed-135:
   writes_stopped: &blocked-unconfirmed
     min: 0
@@ -134,13 +128,14 @@ seed-135:
     reason: &full-socket >-
       The real publisher, which has no confirms, blocked about 2 s after the partition, and lost only what it had written until then. The simulated one writes on
       until its heartbeat fails. Probably the real socket took fewer of these small messages; that was not traced.
-  write_downtime: *blocked-unconfirmed
+  write_outage: *blocked-unconfirmed
   lost: {min: 63, max: 397, reason: *full-socket}   # from the real figure to 30/s during the partition
+seed-136:
+  read_outage: &late-consumer {min: 0, max: 6.2, reason: *own-start}   # the real figure
+  reads_stopped: *late-consumer
 seed-137:
-  read_lagging:
-    min: 0
-    max: 2.2   # the real figure
-    reason: The real consumers started late, and their cold JVMs took 2.2 s for the backlog. Simulated ones take about 1 s, and lag counts from 2 s.
+  read_outage: &cold-consumer {min: 0, max: 1.6, reason: *own-start}   # the real figure
+  reads_stopped: *cold-consumer
 seed-138:
   writes_stopped: &synchronised-first
     min: 9.6    # the real figure
@@ -148,4 +143,4 @@ seed-138:
     reason: >-
       Real writes resumed as soon as n1 had booted. The simulated queue is then blocked for another second, while it synchronises its mirrors.
       When the real mirrors were synchronised was not traced.
-  write_downtime: *synchronised-first
+  write_outage: *synchronised-first
