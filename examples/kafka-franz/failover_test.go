@@ -53,7 +53,8 @@ func TestFailover(t *testing.T) {
 	client.Close()
 
 	report := kafka.Report()
-	t.Logf("acked %v, lost %v, delivered twice %v, no writes for %v s", report.Metrics["acked"], report.Metrics["lost"], report.Metrics["duplicates"], report.Metrics["writes_stopped"])
+	t.Logf("acked %v, lost %v, delivered twice %v, no writes for %v s",
+		report.Metrics["acked"], report.Metrics["lost"], report.Metrics["duplicates"], report.Metrics["writes_stopped"])
 	for _, m := range report.Story {
 		t.Logf("%6s s  %s", m.T.Fixed(3), m.Sentence().En)
 	}

@@ -120,7 +120,8 @@ var (
 	downtimeWords = map[agreement]i18n.Text{
 		notReproduced: {En: "downtime for the whole fault, a race, was not reproduced", Zh: "故障期间始终中断属于竞态，未复现"},
 		differs:       {En: "the downtime contradicts the table", Zh: "中断情况与表中不符"},
-		notCompared:   {En: "that downtime joins short outages by an earlier rule, so it is not compared", Zh: "该中断时长按旧规则合并了多次短暂中断，因此不作比较"},
+		notCompared: {En: "that downtime joins short outages by an earlier rule, so it is not compared",
+			Zh: "该中断时长按旧规则合并了多次短暂中断，因此不作比较"},
 	}
 )
 
