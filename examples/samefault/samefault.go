@@ -58,7 +58,7 @@ func NoWrites(t *testing.T, r *result.Result) (longest float64) {
 	blow := number(t, r.Faults[0].From)
 	for _, o := range r.Outages {
 		if to := number(t, o.To); o.Kind == "write" && o.Scope == "full" && to > blow {
-			longest = max(longest, to-number(t, o.From))
+			longest = max(longest, number(t, o.Stopped.Length))
 		}
 	}
 	return longest
