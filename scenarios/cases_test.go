@@ -171,6 +171,17 @@ func TestACaseWarnsOfTheChecksThatItDrops(t *testing.T) {
 	}
 }
 
+func TestACaseWarnsOfFormerNames(t *testing.T) {
+	c := casesOf(t, shop+"cases: {a: {outageThreshold: 50ms}}")[0]
+	require.Equal(t, "s.yaml:12:13: outageThreshold: this key no longer has any effect; slo is the only threshold for outages", c.Warnings.Error())
+	require.Equal(t, casesOf(t, shop+"cases: {a: {}}")[0].Canonical("classic"), c.Canonical("classic"))
+
+	c = casesOf(t, shop+"cases: {a: {expect: {classic: [failover < 9s]}}}")[0]
+	require.Equal(t, `s.yaml:12:32: expect.classic[0]: the metric failover no longer exists, so this check is read as "write_outage < 9s"; write that instead`,
+		c.Warnings.Error())
+	require.Equal(t, "write_outage < 9s", c.System("classic").Expect[1].Check)
+}
+
 func TestACaseWarnsOfTheLoadThatItDrops(t *testing.T) {
 	const streams = "streams: [{producers: [{rate: 1}]}]"
 	for _, c := range []struct{ base, own, want, confirmation string }{
