@@ -49,7 +49,7 @@ systems:
     consumer: {prefetch: 20}
     streams: [{name: t0, partitions: 1, messageSize: 256B, backlog: {messages: 8000}, producers: [{rate: 80}], consumers: [{count: 4, process: 10ms}]}]
 expect:
-  all: [corrupted == 0, phantom == 0, lost == 0, writes_stopped == 0s]
+  all: [corrupted == 0, phantom == 0, lost == 0, write_outage == 0s]
   kafka-1-consumer:
     - check: delivered_rate in 95..105
       because: {en: "one thread processes a message in 10 ms", zh: "单线程消费，每条耗时 10 毫秒"}

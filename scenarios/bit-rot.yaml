@@ -38,7 +38,7 @@ faults:
 expect:
   all: [elections == 0, isr_min == 3]
   kafka-leader:
-    - check: writes_stopped == 0s
+    - check: write_outage == 0s
       because:
         en: "only an old segment is damaged, and writes go to the active segment"
         zh: "损坏的是旧日志段，而写入发生在活跃日志段"

@@ -36,14 +36,14 @@ expect:
   rabbitmq-confirms:
     - check: lost == 0
       because: {en: "a message is confirmed only after the fsync", zh: "消息在刷盘之后才被确认"}
-    - check: writes_stopped in 9s..15s
+    - check: write_outage in 9s..15s
       because: {en: "the publisher can see the outage", zh: "发布者能感知到中断"}
   rabbitmq-nothing:
     - check: lost >= 2000
       because:
         en: "at least 200 messages/s are dropped during the 11.8 to 12.8 s that the node is down"
         zh: "节点离线 11.8 到 12.8 秒，期间每秒 200 条消息全部被丢弃"
-    - check: writes_stopped == 0s
+    - check: write_outage == 0s
       because: {en: "without confirms the publisher notices nothing", zh: "没有发布确认，发布者感知不到故障"}
   rabbitmq-transactions:
     - check: lost == 0

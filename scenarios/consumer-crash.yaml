@@ -44,7 +44,7 @@ systems:
 faults:
   - {name: crash, at: 20s..22s, duration: 5s, action: client-crash, selector: consumer-0}
 expect:
-  all: [corrupted == 0, phantom == 0, writes_stopped == 0s]
+  all: [corrupted == 0, phantom == 0, write_outage == 0s]
   kafka:
     - check: lost == 0
       because: {en: "messages after the committed offset are read again", zh: "已提交位移之后的消息会被重新消费"}

@@ -33,15 +33,15 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0]
   kafka-controller-only:
-    - check: writes_stopped == 0s
+    - check: write_outage == 0s
       because: {en: "messages do not pass through the controller", zh: "消息不经过 controller"}
     - check: elections == 0
       because: {en: "the controller was not the leader of any partition", zh: "controller 不是任何分区的 leader"}
   kafka-leader-only:
-    - check: writes_stopped in 10s..22s
+    - check: write_outage in 10s..22s
       because: {en: "the election waits for the leader's session to expire", zh: "选举要等 leader 的会话过期"}
   kafka-leader-too:
-    - check: writes_stopped in 10s..24s
+    - check: write_outage in 10s..24s
       because:
         en: "the new controller is in place before the leader's session expires"
         zh: "新 controller 在 leader 的会话过期之前就已产生"

@@ -35,20 +35,20 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0]
   kafka-quorum-lost:
-    - check: writes_stopped == 0s
+    - check: write_outage == 0s
       because: {en: "producers do not need ZooKeeper", zh: "生产者不依赖 ZooKeeper"}
-    - check: reads_stopped == 0s
+    - check: read_outage == 0s
       because: {en: "consumers do not need ZooKeeper", zh: "消费者不依赖 ZooKeeper"}
   kafka-then-leader-dies:
-    - check: writes_stopped in 40s..58s
+    - check: write_outage in 40s..58s
       because:
         en: "ZooKeeper returns after 25 s, and then a full 18 s session has to expire"
         zh: "ZooKeeper 在 25 秒后恢复，之后还要等一个完整的 18 秒会话过期"
   kafka-then-follower-dies:
-    - check: writes_stopped in 24s..45s
+    - check: write_outage in 24s..45s
       because: {en: "the ISR cannot shrink until ZooKeeper is back", zh: "ZooKeeper 恢复之前 ISR 无法收缩"}
   kafka-kraft-quorum-lost:
-    - check: writes_stopped == 0s
+    - check: write_outage == 0s
       because:
         en: "with KRaft, traffic also continues when two of three controllers are down"
         zh: "KRaft 模式下，三个 controller 宕机两个同样不影响读写"

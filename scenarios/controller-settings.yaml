@@ -36,14 +36,14 @@ expect:
       because:
         en: "every slave that can be elected has acknowledged the message"
         zh: "所有可能当选的 slave 都已确认该消息"
-    - check: writes_stopped <= 31s
+    - check: write_outage <= 31s
       because: {en: "clients refresh their route every 30 s", zh: "客户端每 30 秒刷新一次路由"}
   two-copies:
     - check: lost == 0
       because:
         en: "every slave that can be elected has acknowledged the message"
         zh: "所有可能当选的 slave 都已确认该消息"
-    - check: writes_stopped in 5s..46s
+    - check: write_outage in 5s..46s
       because:
         en: "writes are rejected until a slave has registered, connected and reported its offset"
         zh: "在 slave 完成注册、连接并上报位点之前，写入会被拒绝"

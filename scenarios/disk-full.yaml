@@ -42,14 +42,14 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0]
   kafka:
-    - check: writes_stopped in 11s..23s
+    - check: write_outage in 11s..23s
       because:
         en: "the broker halts, and a new leader is elected when its 18 s session expires"
         zh: "broker 退出，18 秒的会话过期后选出新 leader"
     - check: elections in 1..2  # once it has space again, the preferred leader can take the partition back
       because: {en: "a replica with free space becomes the leader", zh: "磁盘还有空间的副本成为 leader"}
   rocketmq:
-    - check: writes_stopped in 10s..36s
+    - check: write_outage in 10s..36s
       because:
         en: "writes are rejected above 90% usage, which is checked every 10 s"
         zh: "磁盘使用率每 10 秒检查一次，超过 90% 即拒绝写入"
@@ -59,10 +59,10 @@ expect:
     - check: writes_stopped <= 1s
       because: {en: "the other broker group accepts the messages", zh: "另一个 broker 组接收了消息"}
   rabbitmq-plain:
-    - check: writes_stopped in 10s..36s
+    - check: write_outage in 10s..36s
       because:
         en: "a disk alarm on one node blocks the publishers on all nodes"
         zh: "一个节点的磁盘告警会阻塞所有节点上的发布者"
-    - check: reads_stopped < 1s
+    - check: late_deliveries == 0
       because: {en: "consumers are not blocked", zh: "消费者不会被阻塞"}
 allowProblems: {kafka: [exited]}

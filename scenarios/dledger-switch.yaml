@@ -31,7 +31,7 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0]
   rocketmq-dledger:
-    - check: writes_stopped in 4.3s..38s
+    - check: write_outage in 4.3s..38s
       because:
         en: "detection takes 4 to 6 s, then come the election and a route refresh of up to 30 s"
         zh: "故障检测需要 4 到 6 秒，之后是选举和最长 30 秒的路由刷新"

@@ -32,7 +32,7 @@ systems:
 faults:
   - {name: restart, at: 10s..12s, duration: 10s, action: client-crash, selector: consumer-0}
 expect:
-  all: [corrupted == 0, phantom == 0, lost == 0, writes_stopped == 0s]
+  all: [corrupted == 0, phantom == 0, lost == 0, write_outage == 0s]
   kafka-eager:
     - check: reads_stopped in 25s..38s
       because:

@@ -39,7 +39,7 @@ faults:
   - {name: close, at: 45s..48s, duration: 12s, action: stop, selector: consumer-1}
   - {name: death, at: 70s..73s, action: client-crash, selector: consumer-2}
 expect:
-  all: [corrupted == 0, phantom == 0, lost == 0, writes_stopped == 0s]
+  all: [corrupted == 0, phantom == 0, lost == 0, write_outage == 0s]
   kafka-classic:
     - check: reads_stopped in 11s..16s
       because:

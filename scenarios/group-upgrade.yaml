@@ -33,7 +33,7 @@ faults:
   - {name: first, at: 20s..22s, action: stop, selector: consumer-0}
   - {name: second, at: 40s..42s, action: stop, selector: consumer-1}
 expect:
-  all: [corrupted == 0, phantom == 0, lost == 0, writes_stopped == 0s]
+  all: [corrupted == 0, phantom == 0, lost == 0, write_outage == 0s]
   kafka:
     - check: reads_stopped == 0s
       because: {en: "old and new members consume side by side", zh: "新旧成员可以同时消费"}

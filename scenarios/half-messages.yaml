@@ -31,7 +31,7 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, violations == 0, lost == 0]
   plain:
-    - check: writes_stopped <= 5s
+    - check: write_outage <= 5s
       because:
         en: "messages are still stored, with FLUSH_SLAVE_TIMEOUT or SLAVE_NOT_AVAILABLE"
         zh: "消息仍会保存，只是返回 FLUSH_SLAVE_TIMEOUT 或 SLAVE_NOT_AVAILABLE"

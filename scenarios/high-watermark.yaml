@@ -29,16 +29,16 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0, elections == 0]
   kafka-acks1:
-    - check: writes_stopped == 0s
+    - check: write_outage == 0s
       because: {en: "the leader acknowledges without waiting for followers", zh: "leader 不等待 follower 就确认"}
-    - check: reads_stopped in 9s..16s
+    - check: read_outage in 9s..16s
       because:
         en: "the high watermark stalls for 10 to 15 s, until the follower leaves the ISR"
         zh: "高水位停滞 10 到 15 秒，直到 follower 被移出 ISR"
   kafka-acks-all:
-    - check: writes_stopped in 9s..17s
+    - check: write_outage in 9s..17s
       because:
         en: "producers with acks=all also wait for the high watermark"
         zh: "acks=all 的生产者同样要等待高水位推进"
-    - check: reads_stopped < 1s
+    - check: late_deliveries == 0
       because: {en: "no acknowledged message is waiting to be consumed", zh: "没有已确认但尚未消费的消息"}

@@ -32,21 +32,21 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0, elections == 0]
   kafka-lag-30s:
-    - check: writes_stopped in 29s..47s
+    - check: write_outage in 29s..47s
       because: {en: "the follower is removed after 30 to 45 s", zh: "follower 在 30 到 45 秒后被移出 ISR"}
     - check: isr_shrinks == 1
       because:
         en: "the ISR shrinks once, and the follower rejoins when it has caught up"
         zh: "ISR 只收缩一次，follower 追上后会自动重新加入"
   kafka-lag-10s:
-    - check: writes_stopped in 9s..17s
+    - check: write_outage in 9s..17s
       because: {en: "the follower is removed after 10 to 15 s", zh: "follower 在 10 到 15 秒后被移出 ISR"}
     - check: isr_min == 2
       because: {en: "the other follower stays in the ISR", zh: "另一个 follower 仍在 ISR 中"}
   kafka-short-cut:
     - check: isr_min == 3
       because: {en: "the 8 s partition is shorter than the 30 s limit", zh: "分区只持续 8 秒，没有达到 30 秒的上限"}
-    - check: writes_stopped in 7500ms..17s
+    - check: write_outage in 7500ms..17s
       because:
         en: "acks=all waits for the partition to heal and for the next TCP retransmission"
         zh: "acks=all 要等分区恢复以及 TCP 的下一次重传"

@@ -40,22 +40,22 @@ faults:
 expect:
   all: [lost == 0, duplicates == 0, corrupted == 0, phantom == 0]
   kafka-zookeeper:
-    - check: writes_stopped in 12s..23s
+    - check: write_outage in 12s..23s
       because:
         en: "the 18 s ZooKeeper session expires 12 to 20 s after the crash, followed by the election and a metadata refresh"
         zh: "18 秒的 ZooKeeper 会话在宕机后 12 到 20 秒过期，随后进行选举并刷新元数据"
   kafka-kraft:
-    - check: writes_stopped in 7s..11s
+    - check: write_outage in 7s..11s
       because:
         en: "the broker is fenced 9 s after its last heartbeat (sent every 2 s), and the other brokers learn of it within 0.5 s"
         zh: "broker 在最后一次心跳（每 2 秒一次）9 秒后被隔离，其他 broker 在 0.5 秒内得知"
   kafka-kraft-controller-too:
-    - check: writes_stopped in 9s..15s
+    - check: write_outage in 9s..15s
       because:
         en: "a new controller is elected after 2 to 4 s and gives every broker a new 9 s session"
         zh: "新 controller 在 2 到 4 秒后产生，并重新给每个 broker 9 秒的会话时间"
   kafka-4.1:
-    - check: writes_stopped in 7s..12s
+    - check: write_outage in 7s..12s
       because:
         en: "since 4.0 the controller checks for stale brokers eight times per session, which adds up to 1.1 s"
         zh: "从 4.0 起 controller 每个会话周期只检查八次，最多会晚 1.1 秒"

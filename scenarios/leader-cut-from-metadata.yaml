@@ -41,7 +41,7 @@ expect:
       because:
         en: "50 messages/s are lost from the election (after 12 to 20 s) until up to 8 s after the partition heals; a producer whose periodic metadata refresh finds the new leader stops losing its half"
         zh: "从选举（12 到 20 秒后）到分区恢复后最多 8 秒，每秒丢失 50 条；如果某个生产者在定期刷新元数据时发现了新 leader，它那一半就不再丢失"
-    - check: writes_stopped < 1s
+    - check: write_outage < 1s
       during: zookeeper
       because:
         en: "clients stay with the old leader because it still responds"
@@ -49,7 +49,7 @@ expect:
   kafka-acks-all:
     - check: lost == 0
       because: {en: "the old leader's high watermark cannot advance", zh: "旧 leader 的高水位无法推进"}
-    - check: writes_stopped in 29s..34s
+    - check: write_outage in 29s..34s
       because:
         en: "clients refresh their metadata only after request.timeout.ms (30 s)"
         zh: "客户端要等 request.timeout.ms（30 秒）超时后才刷新元数据"

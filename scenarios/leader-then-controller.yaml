@@ -30,14 +30,14 @@ faults:
 expect:
   all:
     - lost == 0
-    - check: writes_stopped == 0s
+    - check: write_outage == 0s
       during: controller
       because: {en: "messages do not pass through the controller", zh: "消息不经过 controller"}
   zookeeper:
-    - check: writes_stopped in 12s..23s
+    - check: write_outage in 12s..23s
       during: leader
       because: {en: "the election waits for the 18 s session to expire", zh: "选举要等 18 秒的会话过期"}
   kraft:
-    - check: writes_stopped in 7s..12s
+    - check: write_outage in 7s..12s
       during: leader
       because: {en: "the election waits for the 9 s session to expire", zh: "选举要等 9 秒的会话过期"}

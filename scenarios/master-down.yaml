@@ -35,9 +35,9 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0, elections == 0]
   rocketmq-4.9:
-    - check: writes_stopped in 41s..47s
+    - check: write_outage in 41s..47s
       because: {en: "the master is down for 40 s and takes 1 to 6 s to start", zh: "master 宕机 40 秒，启动又需要 1 到 6 秒"}
-    - check: reads_stopped <= 33s
+    - check: read_outage <= 33s
       because:
         en: "consumers switch to the slave at their next route refresh, within 30 s"
         zh: "消费者在下一次刷新路由时（30 秒内）切换到 slave"
@@ -47,7 +47,7 @@ expect:
         en: "a 5.x slave rejects pulls without slaveReadEnable"
         zh: "未开启 slaveReadEnable 时，5.x 的 slave 会拒绝拉取"
   rocketmq-5.3-slave-reads:
-    - check: reads_stopped <= 33s
+    - check: read_outage <= 33s
       because:
         en: "with slaveReadEnable, consumers switch to the slave as in 4.9"
         zh: "开启 slaveReadEnable 后，消费者和 4.9 一样会切换到 slave"

@@ -32,14 +32,14 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0]
   rabbitmq:
-    - check: writes_stopped in 9s..11.5s
+    - check: write_outage in 9s..11.5s
       because: {en: "publishers on every node are blocked", zh: "所有节点上的发布者都被阻塞"}
-    - check: reads_stopped < 1s
+    - check: read_outage < 1s
       because: {en: "connections that only consume are not blocked", zh: "只做消费的连接不会被阻塞"}
     - check: nacked == 0
       because:
         en: "the broker does not read the socket, so it rejects nothing"
         zh: "broker 不再读取 socket，因此也不会拒绝消息"
   rabbitmq-watermark-60:
-    - check: writes_stopped == 0s
+    - check: write_outage == 0s
       because: {en: "45% is below the watermark of 60%", zh: "45% 低于 60% 的水位线"}

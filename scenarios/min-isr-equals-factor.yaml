@@ -29,12 +29,12 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0]
   kafka-3-of-3:
-    - check: writes_stopped in 32s..42s
+    - check: write_outage in 32s..42s
       because:
         en: "the follower is down for 30 s, starts in 2 to 6 s and then has to catch up"
         zh: "follower 宕机 30 秒，启动 2 到 6 秒，之后还要追赶日志"
   kafka-2-of-3:
-    - check: writes_stopped in 6900ms..10500ms
+    - check: write_outage in 6900ms..10500ms
       because:
         en: "writes stall until the follower is fenced and removed from the ISR"
         zh: "写入阻塞到 follower 被隔离并移出 ISR 为止"

@@ -36,12 +36,14 @@ operations:
 expect:
   all: [corrupted == 0, phantom == 0, violations == 0, lost == 0]
   rabbitmq-no-sync:
-    - check: writes_stopped == 0s
+    - check: write_outage == 0s
       because: {en: "no synchronisation takes place", zh: "没有进行同步"}
+    - check: peak_lag < 6010
+      because: {en: "the consumer keeps pace with the publisher", zh: "消费速度跟得上发布速度"}
   rabbitmq-sync:
-    - check: writes_stopped >= 500ms
+    - check: writes_stopped > 1s  # two copies of 6 MB take 1.5 s at 8 MB/s
       because:
         en: "the queue is blocked while it copies 6,000 messages of 1 KiB to its mirrors"
         zh: "队列向镜像复制 6,000 条 1 KiB 的消息，期间处于阻塞状态"
-    - check: reads_stopped >= 500ms
+    - check: peak_lag >= 6010  # the backlog grows by 20 messages/s once the consumer has used up its prefetch, after 1 s
       because: {en: "consumers are blocked as well", zh: "消费者同样被阻塞"}

@@ -35,7 +35,7 @@ systems:
     like: kafka-2-consumers
     streams: [{name: t0, partitions: 4, messageSize: 256B, producers: [{rate: 160, route: each}], consumers: [{count: 6, group: g, process: 50ms}]}]
 expect:
-  all: [corrupted == 0, phantom == 0, lost == 0, writes_stopped == 0s]
+  all: [corrupted == 0, phantom == 0, lost == 0, write_outage == 0s]
   kafka-2-consumers:
     - check: delivered_rate in 39..41
       because:

@@ -36,9 +36,9 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0]
   rocketmq-nameservers-only:
-    - check: writes_stopped == 0s
+    - check: write_outage == 0s
       because: {en: "producers use their cached route", zh: "生产者使用缓存的路由"}
-    - check: reads_stopped == 0s
+    - check: read_outage == 0s
       because: {en: "consumers use their cached route", zh: "消费者使用缓存的路由"}
   rocketmq-then-master:
     - check: writes_stopped <= 1s

@@ -26,8 +26,8 @@ expect:
       during: steady
       because: {en: "the healthy cluster carries the load", zh: "集群健康时扛得住这份负载"}
   three-brokers:
-    - check: read_lagging > 10s
+    - check: late_deliveries > 600  # the messages of 10 s, for one group
       because: {en: "the new leader's outbound link is full", zh: "新 leader 的出口带宽被打满"}
   six-brokers:
-    - check: read_lagging == 0s
+    - check: late_deliveries == 0
       because: {en: "the remaining brokers have bandwidth to spare", zh: "剩余的 broker 仍有富余带宽"}

@@ -40,7 +40,7 @@ expect:
     - check: duplicates == 0
       because: {en: "retries are deduplicated", zh: "重试的消息会被去重"}
   rabbitmq-mirrored:
-    - check: writes_stopped < 2s
+    - check: write_outage < 2s
       because: {en: "the oldest mirror is promoted", zh: "最老的镜像被提升为 master"}
     - check: duplicates in 1..60
       because:

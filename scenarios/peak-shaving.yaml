@@ -31,7 +31,7 @@ withoutFaults: [steady, burst]
 faults:
   - {name: crash, at: 5s, duration: 10s, action: client-crash, selector: consumer-0, systems: [consumer-down]}
 expect:
-  all: [lost == 0, writes_stopped == 0s, p99 < 100ms]
+  all: [lost == 0, write_outage == 0s, p99 < 100ms]
   steady:
     - check: e2e_max < 100ms
       because: {en: "the consumer keeps up, so nothing waits", zh: "消费者跟得上，消息不用排队"}

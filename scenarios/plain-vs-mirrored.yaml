@@ -37,7 +37,7 @@ expect:
       because:
         en: "confirmed messages are on the node's disk when it restarts"
         zh: "已确认的消息保存在该节点的磁盘上，重启后仍在"
-    - check: writes_stopped in 13s..20s
+    - check: write_outage in 13s..20s
       because:
         en: "the node is down for 10 s and takes 4 to 9 s to start, and no other node has the queue"
         zh: "节点宕机 10 秒，启动需要 4 到 9 秒，而其他节点上没有该队列"
@@ -46,7 +46,7 @@ expect:
   rabbitmq-mirrored:
     - check: lost == 0
       because: {en: "every mirror has all confirmed messages", zh: "每个镜像都有全部已确认的消息"}
-    - check: writes_stopped < 2s
+    - check: write_outage < 2s
       because: {en: "the oldest mirror is promoted at once", zh: "最老的镜像立即被提升为 master"}
-    - check: reads_stopped < 2s
+    - check: read_outage < 2s
       because: {en: "the promoted mirror serves the consumers", zh: "被提升的镜像继续为消费者提供服务"}

@@ -31,7 +31,7 @@ systems:
     producer: {acks: all}
   kafka-poll-100: {like: kafka-poll-500, streams: [{name: t0, partitions: 2, messageSize: 256B, producers: [{count: 1, rate: 50, route: each}], consumers: [{group: g, process: 30ms, max.poll.interval.ms: 10000, max.poll.records: 100}], backlog: {messages: 1000}}]}
 expect:
-  all: [corrupted == 0, phantom == 0, lost == 0, writes_stopped == 0s]
+  all: [corrupted == 0, phantom == 0, lost == 0, write_outage == 0s]
   kafka-poll-500:
     - check: duplicates >= 400
       because:

@@ -40,23 +40,23 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0, split_brain == 0s]
   kafka:
-    - check: writes_stopped of fault(crash) in 7s..11s
+    - check: write_outage of fault(crash) in 7s..11s
       because:
         en: "the controller fences the broker after 9 s without a heartbeat"
         zh: "controller 在 9 秒没有收到心跳后隔离该 broker"
-    - check: writes_stopped of fault(power) in 29s..31s
+    - check: write_outage of fault(power) in 29s..31s
       because:
         en: "the election is over much sooner, but requests in flight to the old leader wait for request.timeout.ms"
         zh: "选举早已完成，但发往旧 leader 的在途请求要等 request.timeout.ms 超时"
   rocketmq:
     - check: elections == 2
       because: {en: "the controllers promote a slave after each fault", zh: "每次故障后 controller 都会提升一个 slave"}
-    - check: writes_stopped of fault(crash) <= 31s
+    - check: write_outage of fault(crash) <= 31s
       because: {en: "producers refresh their route every 30 s", zh: "生产者每 30 秒刷新一次路由"}
   rabbitmq:
-    - check: writes_stopped of fault(crash) <= 1s
+    - check: write_outage of fault(crash) <= 1s
       because: {en: "the followers see the connection close", zh: "follower 能立即感知到连接关闭"}
-    - check: writes_stopped of fault(power) in 5s..70s
+    - check: write_outage of fault(power) in 5s..70s
       because:
         en: "an unresponsive leader is detected after 5 s, but publishers connected to its node wait for the machine to return"
         zh: "5 秒后才发现 leader 无响应，而连接在该节点上的发布者要等机器恢复"

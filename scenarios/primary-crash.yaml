@@ -60,7 +60,7 @@ expect:
       because:
         en: "acks=all waits for all in-sync replicas, and the new leader is one of them"
         zh: "acks=all 会等待所有同步副本，而新 leader 正是其中之一"
-    - check: writes_stopped in 12s..23s
+    - check: write_outage in 12s..23s
       because:
         en: "the 18 s ZooKeeper session expires 12 to 20 s after the crash, followed by the election and a metadata refresh"
         zh: "18 秒的 ZooKeeper 会话在宕机后 12 到 20 秒过期，随后进行选举并刷新元数据"
@@ -93,7 +93,7 @@ expect:
   rabbitmq-mirrored:
     - check: lost == 0
       because: {en: "a message is confirmed only when every mirror has it", zh: "所有镜像都收到消息后才会确认"}
-    - check: writes_stopped < 2s
+    - check: write_outage < 2s
       because:
         en: "the closed connection is detected at once, and the oldest mirror is promoted"
         zh: "连接关闭会被立即发现，最老的镜像随即被提升"

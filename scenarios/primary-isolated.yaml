@@ -59,7 +59,7 @@ expect:
       because:
         en: "the old leader's high watermark cannot advance without its followers"
         zh: "没有 follower，旧 leader 的高水位无法推进"
-    - check: writes_stopped in 29s..33s
+    - check: write_outage in 29s..33s
       because:
         en: "clients refresh their metadata only after request.timeout.ms (30 s)"
         zh: "客户端要等 request.timeout.ms（30 秒）超时后才刷新元数据"
@@ -72,7 +72,7 @@ expect:
       because:
         en: "no other replica received these messages; a later preferred leader election can lose a few more"
         zh: "其他副本从未收到这些消息；之后的优先副本选举可能再丢几条"
-    - check: writes_stopped < 5s
+    - check: write_outage < 5s
       because: {en: "the old leader keeps acknowledging", zh: "旧 leader 一直在确认消息"}
   rocketmq:
     - check: lost == 0
@@ -80,7 +80,7 @@ expect:
         en: "the master stores every message; only the send status changes"
         zh: "master 保存了所有消息，只是返回的发送状态不同"
   rocketmq-async:
-    - check: writes_stopped <= 1s
+    - check: write_outage <= 1s
       during: fault
       because:
         en: "the master does not wait for the slave; only after the partition heals can a NameServer drop it until it registers again"

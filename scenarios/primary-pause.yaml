@@ -58,7 +58,7 @@ expect:
       because:
         en: "the new leader knows the idempotent producer's sequence numbers"
         zh: "新 leader 知道幂等生产者的序列号"
-    - check: writes_stopped in 27s..33s
+    - check: write_outage in 27s..33s
       because:
         en: "a new leader is elected after 12 to 20 s, but the producers' requests are still waiting at the old one"
         zh: "12 到 20 秒后已选出新 leader，但生产者的请求仍在等待旧 leader 响应"
@@ -70,7 +70,7 @@ expect:
   rocketmq:
     - check: lost == 0
       because: {en: "the same master resumes with all its data", zh: "原 master 恢复运行，数据完整"}
-    - check: writes_stopped in 27s..45s
+    - check: write_outage in 27s..45s
       because:
         en: "no slave is promoted, so the outage lasts as long as the pause"
         zh: "slave 不会被提升，所以中断时间就是暂停时间"
@@ -79,7 +79,7 @@ expect:
       because:
         en: "28 s is less than net_ticktime, so no failover takes place"
         zh: "28 秒小于 net_ticktime，不会触发故障转移"
-    - check: writes_stopped in 27s..40s
+    - check: write_outage in 27s..40s
       because: {en: "the outage lasts as long as the pause", zh: "中断时间就是暂停时间"}
   rabbitmq-tick-10:
     - check: writes_stopped <= 25s

@@ -59,7 +59,7 @@ expect:
       because:
         en: "the other two in-sync replicas have the messages in their page caches"
         zh: "另外两个同步副本的页缓存中还有这些消息"
-    - check: writes_stopped in 25s..36s
+    - check: write_outage in 25s..36s
       because:
         en: "request.timeout.ms (30 s) is longer than the 12 to 20 s until the election"
         zh: "request.timeout.ms（30 秒）比选举所需的 12 到 20 秒更长"

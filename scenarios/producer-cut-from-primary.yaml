@@ -70,7 +70,7 @@ expect:
         en: "with a 60 s heartbeat, the partition heals before the client detects it"
         zh: "心跳为 60 秒，客户端还没发现故障，分区就已恢复"
   rabbitmq-heartbeat-5:
-    - check: writes_stopped of producer-0 <= 15s
+    - check: write_outage of producer-0 <= 15s
       because:
         en: "the connection times out after 10 s, and the client connects to another node"
         zh: "连接在 10 秒后超时，客户端改连其他节点"

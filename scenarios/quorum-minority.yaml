@@ -33,7 +33,7 @@ faults:
 expect:
   all: [corrupted == 0, lost == 0, violations == 0]
   rabbitmq-quorum-3:
-    - check: writes_stopped in 20s..35s
+    - check: write_outage in 20s..35s
       because:
         en: "one member out of three is not a majority; the fault lasts 20 s and a restart takes 4 to 9 s"
         zh: "三个成员只剩一个，不构成多数派；故障持续 20 秒，启动又需要 4 到 9 秒"
@@ -41,5 +41,5 @@ expect:
       during: fault
       because: {en: "no new message is committed, so none can be delivered", zh: "没有新消息被提交，也就没有消息可投递"}
   rabbitmq-quorum-5:
-    - check: writes_stopped < 2s
+    - check: write_outage < 2s
       because: {en: "three members out of five are a majority", zh: "五个成员还剩三个，构成多数派"}

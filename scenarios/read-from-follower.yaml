@@ -31,7 +31,7 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0, skipped == 0, duplicates == 0, elections == 0]
   kafka-own-rack:
-    - check: reads_stopped < 1500ms
+    - check: read_outage < 1500ms
       during: cut
       because: {en: "the consumer does not fetch from the leader", zh: "消费者不从 leader 拉取"}
     - check: e2e_p50 > kafka-leader.e2e_p50

@@ -53,19 +53,19 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0]
   kafka:
-    - check: writes_stopped in 11s..22s
+    - check: write_outage in 11s..22s
       because:
         en: "acks=all waits until the crashed follower is removed from the ISR"
         zh: "acks=all 要等宕机的 follower 被移出 ISR"
   kafka-acks1:
-    - check: writes_stopped <= 1s
+    - check: write_outage <= 1s
       because: {en: "the leader acknowledges without waiting for followers", zh: "leader 不等待 follower 就确认"}
-    - check: reads_stopped in 11s..22s
+    - check: read_outage in 11s..22s
       because:
         en: "the high watermark advances only with all in-sync replicas"
         zh: "高水位要等所有同步副本复制后才能推进"
   rocketmq:
-    - check: writes_stopped <= 4s
+    - check: write_outage <= 4s
       because:
         en: "the master waits once for slaveTimeout (3 s), then stores messages without the slave"
         zh: "master 只等待一次 slaveTimeout（3 秒），之后不再等 slave，直接保存消息"
@@ -74,8 +74,8 @@ expect:
         en: "for 30 s, 100 messages/s are stored on the master only, and each response says so"
         zh: "30 秒内每秒 100 条消息只保存在 master 上，每个响应都会返回该状态"
   rocketmq-async:
-    - check: writes_stopped <= 1s
+    - check: write_outage <= 1s
       because: {en: "the master does not wait for the slave", zh: "master 不等待 slave"}
   rabbitmq-mirrored:
-    - check: writes_stopped < 3s
+    - check: write_outage < 3s
       because: {en: "the mirror is removed as soon as its connection closes", zh: "连接关闭后，该镜像立即被移除"}

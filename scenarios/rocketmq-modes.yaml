@@ -31,19 +31,19 @@ expect:
   classic:
     - check: elections == 0
       because: {en: "classic mode does not promote a slave", zh: "经典主从模式不会提升 slave"}
-    - check: writes_stopped in 61s..80s  # it is down for 60 s, and a start takes more than 1 s
+    - check: write_outage in 61s..80s  # it is down for 60 s, and a start takes more than 1 s
       because: {en: "writes stall until the same master is back", zh: "原 master 恢复之前无法写入"}
   acting-master:
     - check: elections == 0
       because: {en: "the slave acts for the master, but is not promoted", zh: "slave 只是代理 master，并没有被提升"}
-    - check: writes_stopped in 61s..80s
+    - check: write_outage in 61s..80s
       because: {en: "the group is not writable without its master", zh: "没有 master，该 broker 组就不可写"}
-    - check: read_availability >= 95%
+    - check: late_deliveries <= 20  # at most the messages of the last second were unread at the crash
       because: {en: "the slave serves consumers", zh: "slave 继续为消费者提供服务"}
   dledger:
     - check: elections >= 1
       because: {en: "a majority elects a new leader", zh: "多数派选出了新 leader"}
-    - check: writes_stopped in 4.3s..40s
+    - check: write_outage in 4.3s..40s
       because:
         en: "the outage covers failure detection, two rounds of voting and the route refresh"
         zh: "中断时间包括故障检测、两轮投票和路由刷新"
@@ -52,5 +52,5 @@ expect:
       because:
         en: "the controllers elect a member of the SyncStateSet"
         zh: "controller 从 SyncStateSet 中选出新 master"
-    - check: writes_stopped <= 31s
+    - check: write_outage <= 31s
       because: {en: "clients only have to refresh their route", zh: "只需等待客户端刷新路由"}

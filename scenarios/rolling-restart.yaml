@@ -55,10 +55,10 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0]
   kafka:
-    - check: writes_stopped <= 2s
+    - check: write_outage <= 2s
       because: {en: "leadership moves before the broker stops", zh: "broker 停止之前 leader 已经迁移"}
   kafka-no-controlled-shutdown:
-    - check: writes_stopped in 300ms..5s
+    - check: max in 300ms..5s  # the slowest send; a wait within the SLO is no outage
       because: {en: "the leader stops before a new one is elected", zh: "旧 leader 停止之后才开始选举新 leader"}
   rocketmq:
     - check: writes_stopped >= 10s
@@ -67,5 +67,5 @@ expect:
     - check: writes_stopped <= 4s
       because: {en: "the other broker group accepts the messages", zh: "另一个 broker 组接收了消息"}
   rabbitmq-mirrored:
-    - check: writes_stopped <= 5s
+    - check: write_outage <= 5s
       because: {en: "a synchronised mirror is promoted each time", zh: "每次都会提升一个已同步的镜像"}

@@ -40,5 +40,5 @@ expect:
   rocketmq-async-flush:
     - check: send_status.FLUSH_DISK_TIMEOUT == 0
       because: {en: "sends do not wait for the disk", zh: "发送不等待刷盘"}
-    - check: writes_stopped < 1s
+    - check: write_outage < 1s
       because: {en: "the page cache absorbs the writes", zh: "消息写入页缓存即可返回"}

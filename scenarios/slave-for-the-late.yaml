@@ -32,14 +32,14 @@ systems:
 faults:
   - {name: cut, at: 10s..12s, duration: 15s, action: partition, between: [consumer-0, broker-a-0]}   # shows which broker the consumer reads from
 expect:
-  all: [corrupted == 0, phantom == 0, lost == 0, writes_stopped == 0s]
+  all: [corrupted == 0, phantom == 0, lost == 0, write_outage == 0s]
   rocketmq-default:
     - check: reads_stopped >= 12s
       because:
         en: "by default even a lagging consumer reads from the master, which is unreachable"
         zh: "默认情况下，即使积压很多也只从 master 拉取，而 master 已无法访问"
   rocketmq-slave-reads:
-    - check: reads_stopped < 3s   # its only pull thread can wait that long for a connection to the master
+    - check: read_outage < 3s   # its only pull thread can wait that long for a connection to the master
       during: cut
       because:
         en: "the master had already redirected the consumer to the slave"

@@ -37,7 +37,7 @@ expect:
       because:
         en: "only the master stores the messages, and the status tells the producer"
         zh: "消息只保存在 master 上，并通过发送状态告知生产者"
-    - check: writes_stopped <= 4s
+    - check: write_outage <= 4s
       because:
         en: "the master waits for slaveTimeout (3 s) at most once"
         zh: "master 最多等待一次 slaveTimeout（3 秒）"
@@ -46,7 +46,7 @@ expect:
         en: "the master continues without the slave instead of rejecting writes"
         zh: "master 降级为单副本运行，而不是拒绝写入"
   rocketmq-async:
-    - check: writes_stopped == 0s
+    - check: write_outage == 0s
       because: {en: "the master does not wait for the slave", zh: "master 不等待 slave"}
     - check: send_status.SLAVE_NOT_AVAILABLE == 0
       because: {en: "an ASYNC_MASTER does not report the missing slave", zh: "ASYNC_MASTER 不会报告 slave 不可用"}

@@ -40,10 +40,10 @@ expect:
         en: "the surviving node is not a majority, so it pauses until the other one returns"
         zh: "剩下的节点不构成多数派，会一直暂停到另一个节点恢复"
   rabbitmq-3-nodes:
-    - check: writes_stopped < 2s
+    - check: write_outage < 2s
       because: {en: "two nodes out of three are a majority", zh: "三个节点还剩两个，构成多数派"}
   rabbitmq-2-nodes-ignore:
-    - check: writes_stopped < 2s
+    - check: write_outage < 2s
       because:
         en: "no node pauses, but a partition would cause a split brain"
         zh: "没有节点会暂停，但发生网络分区时会脑裂"

@@ -35,19 +35,19 @@ faults:
 expect:
   all: [corrupted == 0, phantom == 0, lost == 0, elections == 0]
   kafka-min-2:
-    - check: writes_stopped of fault(first) in 11s..22s
-      because:
-        en: "the crashed follower is removed from the ISR when its session expires"
-        zh: "宕机的 follower 在会话过期后被移出 ISR"
-    - check: writes_stopped of fault(second) in 42s..51s
+    - check: write_outage of fault(second) in 42s..51s
       because:
         en: "writes are rejected while the follower is down (40 s), starts (2 to 6 s) and catches up"
         zh: "follower 宕机（40 秒）、启动（2 到 6 秒）和追赶期间，写入都会被拒绝"
+    - check: write_downtime in 53s..73s
+      because:
+        en: "the first crash adds 11 to 22 s, until the follower's session expires and it is removed from the ISR"
+        zh: "第一次宕机另外造成 11 到 22 秒的中断，直到该 follower 的会话过期、被移出 ISR"
     - check: delivered_rate of group(late) > 15
       during: second
       because: {en: "committed messages can be consumed throughout", zh: "已提交的消息始终可以消费"}
   kafka-min-1:
-    - check: writes_stopped in 11s..22s
+    - check: write_outage in 11s..22s
       because:
         en: "writes stall only until the crash is detected; then the leader continues alone"
         zh: "写入只阻塞到故障被发现为止，之后 leader 以单副本继续运行"

@@ -40,14 +40,14 @@ expect:
   kafka-default:
     - check: lost == 0
       because: {en: "the only up-to-date replica restarts with its data", zh: "唯一数据完整的副本重启后数据仍在"}
-    - check: writes_stopped of fault(leader) in 52s..61s
+    - check: write_outage of fault(leader) in 52s..61s
       because:
         en: "the leader is down for 50 s and starts in 2 to 6 s, although the other replicas are back 40 s earlier"
         zh: "leader 宕机 50 秒，启动需要 2 到 6 秒，尽管其他副本早在 40 秒前就已恢复"
   kafka-unclean:
     - check: lost in 2900..4200
       because: {en: "the messages that the leader acknowledged alone are lost", zh: "leader 单独确认的消息丢失了"}
-    - check: writes_stopped of fault(leader) in 12s..24s  # the 18 s session counts from the last ping, up to 6 s before the crash
+    - check: write_outage of fault(leader) in 12s..24s  # the 18 s session counts from the last ping, up to 6 s before the crash
       because:
         en: "a replica outside the ISR is elected when the leader's session expires"
         zh: "leader 的会话过期后，ISR 之外的副本当选"

@@ -39,7 +39,7 @@ expect:
       because:
         en: "100 messages/s are confirmed and dropped while the node is down (8 s) and starts (4 to 9 s)"
         zh: "节点宕机（8 秒）和启动（4 到 9 秒）期间，每秒 100 条消息被确认并丢弃"
-    - check: writes_stopped < 1s
+    - check: write_outage < 1s
       because: {en: "every message is confirmed", zh: "所有消息都得到了确认"}
   rabbitmq-3.10-mandatory:
     - check: lost == 0

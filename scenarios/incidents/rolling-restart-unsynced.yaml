@@ -40,7 +40,7 @@ expect:
       because:
         en: "the queue stops instead of promoting an unsynchronised mirror"
         zh: "队列会停止服务，而不是提升未同步的镜像"
-    - check: writes_stopped in 4s..12s
+    - check: write_outage in 4s..12s
       because: {en: "the queue is unavailable until that node has restarted", zh: "该节点重启完成之前队列不可用"}
   rabbitmq-manual-always:
     - check: lost.unsynced-mirror-promoted >= 1000
@@ -48,5 +48,5 @@ expect:
   rabbitmq-automatic:
     - check: lost == 0
       because: {en: "each node is synchronised before the next one stops", zh: "每个节点同步完成之后才会停止下一个"}
-    - check: writes_stopped < 2s
+    - check: write_outage < 2s
       because: {en: "a mirror is promoted each time", zh: "每次都有镜像被提升"}

@@ -46,7 +46,7 @@ expect:
       because:
         en: "only the old master had the backlog, and it discards it when it rejoins"
         zh: "积压的消息只在旧 master 上，而它重新加入时会将其丢弃"
-    - check: writes_stopped < 2s
+    - check: write_outage < 2s
       because:
         en: "a mirror is promoted at once, whether or not it is synchronised"
         zh: "无论是否已同步，都会立即提升一个镜像"
@@ -58,5 +58,5 @@ expect:
   rabbitmq-automatic:
     - check: lost == 0
       because: {en: "the mirrors were synchronised before the crash", zh: "镜像在宕机之前已经同步"}
-    - check: writes_stopped < 2s
+    - check: write_outage < 2s
       because: {en: "a synchronised mirror is promoted", zh: "已同步的镜像被提升为 master"}
