@@ -29,4 +29,4 @@ expect:
     - {check: reads_stopped < 1500ms, during: cut, because: it does not read from the leader}
     - {check: e2e_p50 > leader.e2e_p50, during: steady, because: the follower hears of the high watermark a fetch later}
   leader:
-    - {check: reads_stopped > 10s, because: "nobody is in its rack, so it reads from the leader, from which it is cut"}
+    - {check: reads_stopped > 10s, during: cut, because: "nobody is in its rack, so it reads from the leader, from which it is cut"}

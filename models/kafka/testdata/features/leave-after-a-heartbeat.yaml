@@ -10,4 +10,4 @@ faults: [{at: 5s, duration: 50s, action: pause, selector: group-coordinator(g)}]
 operations: [{at: 7s, do: restart-client, selector: consumer-0}]
 expect:
   all:
-    - {check: read_outage < 50s, because: "the group does not wait for a session of 45 s after the request timeout of 30 s"}
+    - {check: read_outage < 45s, during: fault, because: "the group does not wait for a session of 45 s after the request timeout of 30 s"}

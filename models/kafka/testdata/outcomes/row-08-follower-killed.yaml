@@ -5,6 +5,7 @@ lesson: >-
   acks=all waits for every member of the ISR, also for a dead one, until the controller takes it out; with acks=1 the
   writer notices nothing, but readers wait as long for the high watermark.
 duration: 60s
+slo: 200ms # so that short interruptions count
 workload: {producersPerTopic: 2, producerRate: 100, messageSize: 256B}
 systems:
   acks-all:

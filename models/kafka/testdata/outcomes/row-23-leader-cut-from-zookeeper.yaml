@@ -20,6 +20,9 @@ systems:
   acks-all: {like: acks-1, producer: {acks: all}}
 faults:
   - {name: cut, at: 10s..12s, duration: 60s, action: partition, between: [broker-1, zookeeper]}
+operations: # they only name periods
+  - {name: undetected, at: 10s, do: wait, for: 11s}
+  - {name: failed-over, at: 66s, do: wait, for: 4s}
 expect:
   acks-1:
     - check: lost in 3900..5600
@@ -33,4 +36,5 @@ expect:
     - {check: reordered == 0, because: sequence numbers}
     - check: writes_stopped in 30s..34s
       because: "the followers fetch until the other leader stands; then request.timeout.ms = 30 s + new metadata from any broker + a back-off"
-    - {check: writes_stopped in 42s..54s, because: "D = 12 to 20 s + those 30 to 34 s"}
+    - {check: write_outage == 0s, during: undetected, because: "D = 12 to 20 s"}
+    - {check: write_outage == 0s, during: failed-over, because: "D + those 30 to 34 s"}

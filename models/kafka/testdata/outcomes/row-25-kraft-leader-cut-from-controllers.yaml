@@ -20,6 +20,9 @@ systems:
   acks-all: {like: acks-1, producer: {acks: all}}
 faults:
   - {name: cut, at: 10s..12s, duration: 60s, action: partition, between: [broker-1, controller-1+controller-2+controller-3]}
+operations: # they only name periods
+  - {name: undetected, at: 10s, do: wait, for: 6s}
+  - {name: failed-over, at: 56s, do: wait, for: 14s}
 expect:
   acks-1:
     - check: lost in 5000..6700
@@ -33,4 +36,5 @@ expect:
     - {check: reordered == 0, because: sequence numbers}
     - check: writes_stopped in 30s..34s
       because: "the followers fetch until the other leader stands; then request.timeout.ms = 30 s + new metadata from any broker + a back-off"
-    - {check: writes_stopped in 37s..44s, because: "D = 7 to 9 s + those 30 to 34 s"}
+    - {check: write_outage == 0s, during: undetected, because: "D = 7 to 9 s"}
+    - {check: write_outage == 0s, during: failed-over, because: "D + those 30 to 34 s"}

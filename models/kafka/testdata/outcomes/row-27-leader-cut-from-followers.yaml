@@ -5,6 +5,7 @@ lesson: >-
   ZooKeeper, controller and clients still see the leader, so that nobody is elected. The leader takes the followers out
   of its ISR; with min.insync.replicas=2 that closes the partition until the heal, though a majority is healthy.
 duration: 120s
+slo: 200ms # so that short interruptions count
 workload: {producersPerTopic: 2, producerRate: 100, messageSize: 256B}
 systems:
   acks-1:

@@ -5,6 +5,7 @@ lesson: >-
   Nobody moves leadership for a client. It fails until the heal, or gives messages up after delivery.timeout.ms, and
   does not know whether those are stored.
 duration: 110s
+slo: 200ms # so that short interruptions count
 workload: {producersPerTopic: 2, producerRate: 100, messageSize: 256B}
 systems:
   kafka:

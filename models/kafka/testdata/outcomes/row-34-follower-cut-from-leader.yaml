@@ -5,6 +5,7 @@ lesson: >-
   The follower is alive for everybody else, so that only the leader can take it out of the ISR, after
   replica.lag.time.max.ms; until then acks=all stands still.
 duration: 120s
+slo: 200ms # so that short interruptions count
 workload: {producersPerTopic: 2, producerRate: 100, messageSize: 256B}
 systems:
   acks-all:

@@ -4,6 +4,7 @@ title: Only packets from one follower to the leader are dropped
 lesson: >-
   The follower hears the leader, but its fetches do not arrive: the same as a cut in both directions.
 duration: 120s
+slo: 200ms # so that short interruptions count
 workload: {producersPerTopic: 2, producerRate: 100, messageSize: 256B}
 systems:
   acks-all:

@@ -22,6 +22,6 @@ expect:
     - {check: reordered == 0, because: nothing is sent twice}
     - {check: writes_stopped in 7500ms..9s, because: the pause}
   acks-all:
-    - {check: reads_stopped < 1s, because: what is not acknowledged is not waited for}
+    - {check: late_deliveries == 0, because: what is not acknowledged is not waited for}
   acks-1:
     - {check: reads_stopped < 9s, because: "the pause, if the last message was acknowledged and not yet below the high watermark"}

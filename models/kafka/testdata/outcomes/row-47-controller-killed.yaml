@@ -5,6 +5,7 @@ lesson: >-
   If it holds no replica, nothing happens to the data. If it is a follower, nobody can take it out of the ISR before another
   controller is elected, except where leaders still write the ISR themselves, up to 2.6.
 duration: 80s
+slo: 200ms # so that short interruptions count
 workload: {producersPerTopic: 2, producerRate: 100, messageSize: 256B}
 systems:
   no-replica:

@@ -5,6 +5,7 @@ lesson: >-
   Brokers serve on; only changes of metadata wait for the next election in the quorum. A broker that died with it gets a
   full new session from the new controller.
 duration: 50s
+slo: 200ms # so that short interruptions count
 workload: {producersPerTopic: 2, producerRate: 100, messageSize: 256B}
 systems:
   kafka:

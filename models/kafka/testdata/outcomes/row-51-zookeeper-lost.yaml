@@ -3,6 +3,7 @@ name: row-51-zookeeper-lost
 title: ZooKeeper loses its quorum, the brokers are fine
 lesson: Nothing expires and nothing is needed from it, as long as no ISR has to change.
 duration: 90s
+slo: 200ms # so that short interruptions count
 workload: {producersPerTopic: 2, producerRate: 100, messageSize: 256B}
 systems:
   v3.9:

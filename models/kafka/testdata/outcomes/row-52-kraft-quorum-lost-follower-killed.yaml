@@ -3,6 +3,7 @@ name: row-52-kraft-quorum-lost-follower-killed
 title: The metadata quorum is lost, then a follower dies
 lesson: Nobody can take the dead follower out of the ISR, so acks=all waits until the quorum is back; acks=1 does not wait.
 duration: 75s
+slo: 200ms # so that short interruptions count
 workload: {producersPerTopic: 1, producerRate: 100, messageSize: 256B}
 systems:
   acks-all:

@@ -5,6 +5,7 @@ lesson: >-
   The ISR cannot change before ZooKeeper is back, so acks=all stands still. The leader asked for the change long ago, and it is
   granted as soon as there is a quorum.
 duration: 120s
+slo: 200ms # so that short interruptions count
 workload: {producersPerTopic: 2, producerRate: 100, messageSize: 256B}
 systems:
   acks-all:

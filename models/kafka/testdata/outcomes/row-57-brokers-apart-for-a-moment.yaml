@@ -3,6 +3,7 @@ name: row-57-brokers-apart-for-a-moment
 title: Leader and follower cannot talk for less than replica.lag.time.max.ms
 lesson: Writes with acks=all wait until the connection is used again; the ISR does not change.
 duration: 60s
+slo: 200ms # so that short interruptions count
 workload: {producersPerTopic: 2, producerRate: 100, messageSize: 256B}
 systems:
   acks-all:

@@ -5,6 +5,7 @@
 name: row-59-bit-rot-closed-segment
 title: Bit rot in a closed segment of the leader
 duration: 60s
+slo: 200ms # so that short interruptions count
 drain: {quiet: 20s, limit: 1m}
 streams:
   - name: t0

@@ -3,6 +3,7 @@ name: row-63-min-isr-above-factor
 title: min.insync.replicas is greater than the replication factor
 lesson: Since 3.7 it then means every replica (KAFKA-15583); before, acks=all was refused for ever.
 duration: 40s
+slo: 200ms # so that short interruptions count
 workload: {producersPerTopic: 1, producerRate: 100, messageSize: 256B}
 systems:
   kafka:

@@ -6,6 +6,7 @@ lesson: >-
   rebalance that waits for the dead one; a static member (KIP-345) takes its old place at once. An eager group gives
   everything up while it rebalances, a cooperative one reads on (KIP-429).
 duration: 110s
+slo: 200ms # so that short interruptions count
 streams:
   - name: t0
     partitions: 2

@@ -5,6 +5,7 @@ lesson: >-
   It leaves the group by itself; its late commit is refused, and whoever gets its partitions reads the whole poll
   again.
 duration: 60s
+slo: 200ms # so that short interruptions count
 streams:
   - name: t0
     partitions: 2

@@ -5,6 +5,7 @@ lesson: >-
   The brokers have forgotten its sequence numbers. Since 2.5 a producer without state may begin with any
   (KAFKA-7190), so that it goes on as if nothing had happened.
 duration: 740s
+slo: 200ms # so that short interruptions count
 streams:
   - name: t0
     messageSize: 256B

@@ -3,6 +3,7 @@ name: row-76-followers-apart
 title: The two followers cannot talk to each other
 lesson: Followers never talk to each other.
 duration: 60s
+slo: 200ms # so that short interruptions count
 workload: {producersPerTopic: 2, producerRate: 100, messageSize: 256B}
 systems:
   acks-all:

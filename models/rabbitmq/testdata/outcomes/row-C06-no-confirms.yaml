@@ -2,6 +2,7 @@
 name: row-C06-no-confirms
 title: No publisher confirms, the home's process is killed
 duration: 40s
+slo: 200ms # so that short interruptions count
 streams:
   - name: q
     home: n1

@@ -30,4 +30,4 @@ expect:
   rabbitmq-3.12:
     - {check: lost == 0, because: "the record stays (7de31d8697), so every publish is nacked"}
     - {check: nacked in 3700..4100, because: "200/s for 18.8 to 19.8 s"}
-    - {check: reads_stopped == 0s, because: nothing that waits is acknowledged}
+    - {check: late_deliveries == 0, because: nothing that waits is acknowledged}

@@ -2,6 +2,7 @@
 name: row-C13-consumer-link-cut
 title: The link between a consumer's node and the home is cut in silence
 duration: 45s
+slo: 200ms # so that short interruptions count
 drain: {quiet: 20s}
 streams:
   - name: q

@@ -2,6 +2,7 @@
 name: row-C14-publishers-node-dies
 title: The publishers' node dies, the home lives
 duration: 30s
+slo: 200ms # so that short interruptions count
 streams:
   - name: q
     home: n1

@@ -2,6 +2,7 @@
 name: row-C15-consumers-node-dies
 title: A consumer's node dies, the home lives
 duration: 30s
+slo: 200ms # so that short interruptions count
 streams:
   - name: q
     home: n1

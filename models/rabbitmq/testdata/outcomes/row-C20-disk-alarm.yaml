@@ -17,4 +17,4 @@ expect:
   rabbitmq:
     - {check: lost == 0, because: an alarm loses nothing}
     - {check: writes_stopped in 14.5s..35.5s, because: "noticed within 10 s, and the end again within 10 s"}
-    - {check: reads_stopped < 1s, because: a connection that only consumes is not concerned}
+    - {check: reads_stopped < 1s, during: full, because: "a connection that only consumes is not concerned, and the backlog lasts for 25 s"}

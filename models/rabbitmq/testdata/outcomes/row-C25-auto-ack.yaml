@@ -2,6 +2,7 @@
 name: row-C25-auto-ack
 title: The node of a consumer with automatic acknowledgement dies
 duration: 30s
+slo: 200ms # so that short interruptions count
 network: {latency: 20ms, jitter: 1ms}
 streams:
   - name: q

@@ -2,6 +2,7 @@
 name: row-M01-master-killed
 title: All mirrors are synchronised, the master's process is killed
 duration: 45s
+slo: 200ms # so that short interruptions count
 streams:
   - name: q
     home: n1
@@ -16,7 +17,7 @@ expect:
   rabbitmq:
     - {check: violations == 0, because: nothing may go that no rule allows}
     - {check: lost == 0, because: every mirror has everything that was confirmed}
-    - {check: writes_stopped < 600ms, because: "connections close at once, the group waits 100 ms, then the oldest mirror takes over"}
+    - {check: writes_stopped < 600ms, during: crash, because: "connections close at once, the group waits 100 ms, then the oldest mirror takes over"}
     - {check: writes_stopped < 1300ms, because: "publishers wait for the new mirror of the node that is back: a tenth of its boot, and the copy"}
     - {check: write_outage < 1300ms, because: "the dead node's publisher goes to the next node after 200 ms"}
     - {check: nacked == 0, because: a mirror that confirmed is enough when the master is down}

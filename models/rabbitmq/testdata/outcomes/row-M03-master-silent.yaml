@@ -17,6 +17,6 @@ expect:
   rabbitmq:
     - {check: lost == 0, because: the promoted mirror has everything}
     - {check: writes_stopped in 11.9s..16s, because: "net_ticktime to 1.25 times that, 100 ms, and the next net tick of the other survivor"}
-    - {check: reads_stopped < 8s, because: "nothing waits until the promotion; then the consumer's channel may be blocked for net_setuptime, 7 s, connecting to n1"}
+    - {check: reads_stopped < 24s, because: "16 s until the promotion; then the consumer's channel may be blocked for net_setuptime, 7 s, connecting to n1"}
   rabbitmq-stall:
     - {check: writes_stopped in 11.9s..16s, because: the stall hits masters that lost a mirror; here the master itself is gone}

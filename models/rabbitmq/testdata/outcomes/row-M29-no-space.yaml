@@ -3,6 +3,7 @@
 name: row-M29-no-space
 title: No space left on the disk of a queue's home
 duration: 40s
+slo: 200ms # so that short interruptions count
 workload: {topics: 1, partitionsPerTopic: 1, producersPerTopic: 1, producerRate: 50, consumersPerTopic: 1}
 systems:
   short: {model: rabbitmq, version: "3.12", nodes: 3}

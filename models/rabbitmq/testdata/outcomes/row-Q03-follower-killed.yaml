@@ -2,6 +2,7 @@
 name: row-Q03-follower-killed
 title: A follower's node is killed and comes back
 duration: 40s
+slo: 200ms # so that short interruptions count
 streams:
   - name: q
     home: n1

@@ -2,6 +2,7 @@
 name: row-Q06-disk-lost
 title: One member's disk is lost; its node comes back empty and the member is filled again
 duration: 50s
+slo: 200ms # so that short interruptions count
 streams:
   - name: q
     home: n1

@@ -7,4 +7,7 @@ systems:
 streams: [{name: q, home: n1, producers: [{at: n2, rate: 10}], consumers: [{at: n2}]}]
 faults: [{at: 5s, action: power-loss, selector: n1, permanent: true}]
 expect:
-  all: [lost == 0, read_outage in 4s..7.5s]
+  all:
+    - lost == 0
+    - {check: write_outage in 8s..10.5s, because: "net_ticktime to 1.25 times that, and the promotion"}
+    - {check: read_outage in 12s..17.5s, because: "then 4 to 7.5 s of connecting"}

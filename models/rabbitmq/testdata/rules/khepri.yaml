@@ -2,6 +2,7 @@
 name: khepri
 title: A partition with metadata in Khepri and in Mnesia
 duration: 50s
+slo: 200ms # so that short interruptions count
 workload: {messageSize: 1KiB}
 streams:
   - name: minority                     # home, publisher and consumer are cut off together

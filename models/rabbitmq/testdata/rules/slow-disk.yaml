@@ -1,6 +1,7 @@
 # Only the process of the write-ahead log waits for the disk. The queue's leader stays, and commits what both others have.
 name: slow-disk
 duration: 40s
+slo: 200ms # so that short interruptions count
 workload: {producerRate: 200, messageSize: 256B}
 systems:
   quorum: {model: rabbitmq, version: "3.13", nodes: 3, queue: {x-queue-type: quorum}}

@@ -2,6 +2,7 @@ name: bit-rot
 title: A bit rots in an old CommitLog file
 seed: 1
 duration: 40s
+slo: 200ms # so that short interruptions count
 streams: [{name: t0, messageSize: 1KiB, partitions: 1, backlog: {messages: 300}, producers: [{count: 1, rate: 100}], consumers: [{count: 1, start: drain, group: late}]}]
 systems: # no thorough flush moves the checkpoint past the damage
   untouched: {model: rocketmq, version: "4.9", broker: {mappedFileSizeCommitLog: 65536, flushConsumeQueueThoroughInterval: 86400000}}

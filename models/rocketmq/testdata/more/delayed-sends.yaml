@@ -1,6 +1,7 @@
 # A delayed message waits in SCHEDULE_TOPIC_XXXX until a master moves it to its queue (ScheduleMessageService).
 name: delayed-sends
 duration: 60s
+slo: 200ms # so that short interruptions count
 systems:
   ten-seconds: {model: rocketmq, version: "5.3", producer: {delayTimeLevel: 3}}
   auto-batch: {like: ten-seconds, producer: {autoBatch: true}}

@@ -11,6 +11,6 @@ faults:
   - {name: power, at: 30s, duration: 10s, action: power-loss, crash: all, selector: primary}
 expect:
   v49:
-    - {check: read_outage in 10s..31s, because: "10 s until the queue is given up, and up to 20 s until the next rebalance"}
+    - {check: e2e_max in 10s..31s, because: "10 s until the queue is given up, and up to 20 s until the next rebalance"}
   v53:
-    - {check: reads_stopped <= 2s, because: "since 5.2 the queue is given up at once, and the rebalance begins at once"}
+    - {check: e2e_max <= 2s, because: "since 5.2 the queue is given up at once, and the rebalance begins at once"}

@@ -4,6 +4,7 @@ name: pop-clocks
 title: The clock of a broker or a consumer is wrong for 30 s
 seed: 1
 duration: 90s
+slo: 200ms # so that short interruptions count
 drain: {quiet: 10m} # a message that fails several times waits for minutes
 systems:
   broker-behind: {model: rocketmq, version: "5.3", broker: {defaultMessageRequestMode: POP}, consumer: {clientRebalance: false, popInvisibleTime: 10000}, streams: [{name: t0, messageSize: 1KiB, partitions: 4, producers: [{count: 1, rate: 100}], consumers: [{count: 2, fail: 5%}]}]}

@@ -20,7 +20,8 @@ faults:
   - {at: 4s, duration: 54s, action: partition, between: [broker-b-0, producers+consumers+namesrv-1]}
 expect:
   rocketmq:
-    - {check: read_outage in 3s..9s, because: "five queues take turns, two for each connect of 3 s"}
+    - {check: delivered_rate >= 14, during: fault, because: "five queues take turns, two for each connect of 3 s, so each of four gets 32 messages within 9 s"}
+    - {check: read_outage > 2 * write_outage, because: "the producer waits for one connect, and a queue for more than two"}
     - {check: e2e_p50 >= 1500ms, because: "most messages wait for at least half a connect"}
   v53:
-    - {check: read_outage == 0s, because: "a pull does not wait for its connect"}
+    - {check: late_deliveries == 0, because: "a pull does not wait for its connect"}

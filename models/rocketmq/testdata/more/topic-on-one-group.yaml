@@ -18,6 +18,6 @@ expect:
     - {check: writes_stopped >= 8s, because: "queues are not copied to the other group"}
   automatic:
     - {check: writes_stopped >= 8s, because: "the group that got the first message created the topic, and the route names no other"}
-    - {check: "reads_stopped in 1s..60s", because: "consumers hear of a new topic with their next poll of the route"}
+    - {check: "e2e_max in 1s..60s", because: "consumers hear of a new topic with their next poll of the route"}
   forbidden:
     - {check: acked == 0, because: "there is no template to take a route from"}

@@ -12,4 +12,4 @@ faults:
   - {at: 5s, duration: 50s, action: delay, between: [consumer-1, brokers], latency: 500ms}
 expect:
   all:
-    - {check: read_outage <= 35s, because: "a pull on the closed connection takes up to 32 s, and its backoff 3 s"}
+    - {check: e2e_max <= 35s, because: "a pull on the closed connection takes up to 32 s, and its backoff 3 s"}

@@ -3,6 +3,7 @@ name: row-16-slave-gone-slow-readers
 title: The slave dies that serves slow consumers
 seed: 1
 duration: 70s
+slo: 200ms # so that short interruptions count
 systems:
   redirected: {model: rocketmq, version: "4.9", broker: {slaveReadEnable: true, accessMessageInMemoryMaxRatio: 0}, streams: [{name: t0, messageSize: 1KiB, partitions: 2, backlog: {messages: 5000}, producers: [{count: 2, rate: 10}], consumers: [{count: 1, process: 20ms, pullThresholdForQueue: 10}]}]}
   not-redirected: {like: redirected, broker: {slaveReadEnable: false}}

@@ -3,6 +3,7 @@ name: row-16-slave-gone
 title: An empty slave gets only the newest file of its ASYNC_MASTER
 seed: 1
 duration: 50s
+slo: 200ms # so that short interruptions count
 boot: {os: 1s}
 systems:
   v49: {model: rocketmq, version: "4.9", broker: {mappedFileSizeCommitLog: 65536}, streams: [{name: t0, messageSize: 1KiB, partitions: 2, producers: [{count: 2, rate: 50}], consumers: [{count: 1, start: drain}]}]}

@@ -3,6 +3,7 @@ name: row-19-slave-gone-sync-5
 title: SYNC_MASTER of 5.x with inSyncReplicas=2 waits 3 s per send for as long as the slave is away
 seed: 1
 duration: 60s
+slo: 200ms # so that short interruptions count
 workload: {topics: 1, partitionsPerTopic: 2, messageSize: 1KiB, producersPerTopic: 2, producerRate: 100, consumersPerTopic: 1}
 systems:
   in-sync-2: {model: rocketmq, version: "5.3", broker: {brokerRole: SYNC_MASTER, inSyncReplicas: 2}, producer: {sendMsgTimeout: 6000}}

@@ -3,6 +3,7 @@ name: row-34-one-nameserver
 title: One of two NameServers is gone
 seed: 1
 duration: 80s
+slo: 200ms # so that short interruptions count
 workload: {topics: 1, partitionsPerTopic: 2, messageSize: 1KiB, producersPerTopic: 2, producerRate: 100, consumersPerTopic: 1}
 systems:
   v49: {model: rocketmq, version: "4.9"}

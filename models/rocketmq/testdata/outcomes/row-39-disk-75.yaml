@@ -3,6 +3,7 @@ name: row-39-disk-75
 title: The master's disk is fuller than diskMaxUsedSpaceRatio, or than the ratio of forced cleaning
 seed: 1
 duration: 120s
+slo: 200ms # so that short interruptions count
 systems:
   expired: {model: rocketmq, version: "4.9", slaves: 0, broker: {mappedFileSizeCommitLog: 262144, fileReservedTime: 0}, streams: [{name: t0, messageSize: 1KiB, partitions: 2, producers: [{count: 2, rate: 40}], consumers: [{count: 1, start: drain}]}]}
   kept: {like: expired, broker: {fileReservedTime: 72}}

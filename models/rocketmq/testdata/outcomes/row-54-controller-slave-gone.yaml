@@ -2,7 +2,7 @@
 name: row-54-controller-slave-gone
 title: a slave of the SyncStateSet is gone, in silence or not
 seed: 1
-duration: 90s
+duration: 125s
 workload: {topics: 1, partitionsPerTopic: 2, messageSize: 1KiB, producersPerTopic: 2, producerRate: 100, consumersPerTopic: 1}
 systems:
   silent: {model: rocketmq, version: "5.3", mode: controller, slaves: 1, broker: {allAckInSyncStateSet: true}}

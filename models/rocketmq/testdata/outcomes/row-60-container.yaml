@@ -5,6 +5,7 @@ name: row-60-container
 title: A container with a master and the other group's slave is killed
 seed: 1
 duration: 80s
+slo: 200ms # so that short interruptions count
 workload: {topics: 1, partitionsPerTopic: 2, messageSize: 1KiB, producersPerTopic: 2, producerRate: 50, consumersPerTopic: 2}
 systems:
   async: {model: rocketmq, version: "5.3", brokerGroups: 2, slaves: 1, broker: {slaveReadEnable: true}}

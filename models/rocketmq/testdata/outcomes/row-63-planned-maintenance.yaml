@@ -3,6 +3,7 @@ name: row-63-planned-maintenance
 title: Write permission is wiped before a master is stopped
 seed: 1
 duration: 80s
+slo: 200ms # so that short interruptions count
 workload: {topics: 1, partitionsPerTopic: 2, messageSize: 1KiB, producersPerTopic: 4, producerRate: 100, consumersPerTopic: 1}
 systems:
   planned: {model: rocketmq, version: "4.9", brokerGroups: 2}

@@ -3,6 +3,7 @@ name: row-64-producer-cut-off
 title: A producer is cut off from everything
 seed: 1
 duration: 60s
+slo: 200ms # so that short interruptions count
 workload: {topics: 1, partitionsPerTopic: 2, messageSize: 1KiB, producersPerTopic: 2, producerRate: 100, consumersPerTopic: 1}
 systems:
   v49: {model: rocketmq, version: "4.9", brokerGroups: 2, slaves: 0}
