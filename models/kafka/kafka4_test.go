@@ -33,8 +33,8 @@ systems:
   v3: {like: v4, version: "3.9", coordination: kraft}
 operations: [{at: 2s, do: restart, selector: broker-1}]
 `, 3)
-	require.Greater(t, valuesOf(runs, "v4", "write_downtime")[0], result.Int(9))
-	require.Less(t, slices.Max(valuesOf(runs, "v3", "write_downtime")), result.Int(7))
+	require.Greater(t, valuesOf(runs, "v4", "write_outage")[0], result.Int(9))
+	require.Less(t, slices.Max(valuesOf(runs, "v3", "write_outage")), result.Int(7))
 }
 
 // TransactionManager.FindCoordinatorHandler takes the broker's own node ID, so one request timeout frees both roles of a silent broker.
@@ -51,7 +51,7 @@ systems:
     producer: {transactional.id: t, metadata.max.age.ms: 86400000}   # a refresh would begin another sleep of the network thread
 faults: [{at: 2s..3s, duration: 65s, action: power-loss, selector: primary}]
 `, 12)
-	require.Less(t, slices.Max(valuesOf(runs, "kafka", "write_downtime")), result.Int(45))
+	require.Less(t, slices.Max(valuesOf(runs, "kafka", "write_outage")), result.Int(45))
 	require.Zero(t, slices.Max(valuesOf(runs, "kafka", "failed_sends")))
 }
 
@@ -142,8 +142,8 @@ systems:
 faults: [{at: 15s, duration: 28s, action: stop, selector: consumer-0}]
 `, 2)
 	for system, refused := range map[string]bool{"v421": false, "v422": true, "v430": false, "v431": true, "allowed": false} {
-		for _, downtime := range valuesOf(runs, system, "read_downtime") {
-			require.Equal(t, refused, downtime >= result.Int(27), "%s: %v s", system, downtime)
+		for _, outage := range valuesOf(runs, system, "read_outage") {
+			require.Equal(t, refused, outage >= result.Int(27), "%s: %v s", system, outage)
 		}
 		require.Equal(t, []result.Number{0, 0}, valuesOf(runs, system, "violations"), system)
 	}

@@ -2,7 +2,6 @@ package kafka_test
 
 import (
 	"cmp"
-	"context"
 	"encoding/json"
 	"flag"
 	"fmt"
@@ -16,10 +15,13 @@ import (
 
 	"github.com/mqsim/mqsim/internal/testutil/exempt"
 	"github.com/mqsim/mqsim/internal/testutil/fidelity"
+	"github.com/mqsim/mqsim/internal/testutil/outcomes"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
-	"github.com/mqsim/mqsim/result"
-	"github.com/mqsim/mqsim/runner"
+	"github.com/mqsim/mqsim/models"
+	"github.com/mqsim/mqsim/models/kafka"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/scenarios"
+	"github.com/mqsim/mqsim/sim"
 )
 
 var truthSeeds = flag.Int("truth-seeds", 2, "seeds of the comparison with measured figures; -update takes those of the README")
@@ -109,7 +111,6 @@ var truthMiss = exempt.Table{
 	"restart-slowly-zk/allni write_outage":            exempt.Within(0, idleHandover, busyMachine),
 	"rolling-restart-zk/a0 lost":                      exempt.Within(0, rate*idleHandover, busyMachine),
 	"rolling-restart-zk/a0 read_outage":               exempt.Within(0, idleHandover, busyMachine),
-	"rolling-restart-zk/a0 write_outage":              exempt.Within(0, idleHandover, busyMachine),
 	"rolling-restart-zk/a1 read_outage":               exempt.Within(0, idleHandover, busyMachine),
 	"rolling-restart-zk/a1 write_outage":              exempt.Within(0, idleHandover, busyMachine),
 	"rolling-restart-zk/all write_outage":             exempt.Within(0, idleHandover, busyMachine),
@@ -166,31 +167,56 @@ func TestTruth(t *testing.T) {
 	t.Logf("%d of %d figures hold", good, all)
 }
 
-func playTruth(t *testing.T, name, system string, seeds int) []*result.Result {
+// playTruth returns the figures of each seed.
+func playTruth(t *testing.T, name, system string, seeds int) (runs []map[string]float64) {
 	t.Helper()
 	path := "testdata/truth/" + name + ".yaml"
 	src, err := os.ReadFile(path)
 	require.NoError(t, err)
 	sc, problems := scenarios.Load(path, src)
 	require.Empty(t, problems, problems.String())
-	opt := runner.Options{Scenarios: []*scenarios.Scenario{sc}, Systems: []string{system}, Plain: true}
-	for i := range seeds {
-		opt.Seeds = append(opt.Seeds, uint64(i+1))
+	for seed := range uint64(seeds) {
+		runs = append(runs, computeFigures(outcomes.Play(t, kafka.Model{}, sc, sc.System(system), seed+1)))
 	}
-	f, err := runner.Run(context.Background(), opt)
-	require.NoError(t, err)
-	require.Len(t, f.Results, seeds)
-	for _, r := range f.Results {
-		for _, why := range r.Invalid {
-			// Restarts one after the other outlast the load, here and there.
-			require.Contains(t, why, "(restart) got no response", "%s %s, seed %d", name, r.System, r.Seed)
+	return runs
+}
+
+// computeFigures returns what the real clients measured. They timed gaps below the SLO too, so no metric has these figures.
+func computeFigures(p *outcomes.Played) map[string]float64 {
+	h := p.History
+	m := map[string]float64{"lost": float64(len(h.Lost()))}
+	var acks []sim.Time
+	for _, s := range h.Sends(0) {
+		switch s.Outcome() {
+		case models.Acked:
+			acks = append(acks, s.Done)
+		case models.Unknown:
+			m["unknown"]++
 		}
 	}
-	return f.Results
+	m["write_outage"] = float64(outcomes.Gap(acks, p.Fault)) / float64(sim.Second)
+
+	// Reads are down only while an acknowledged message waits that no later one has overtaken.
+	slices.Sort(acks)
+	var last, newest sim.Time
+	for _, d := range h.Deliveries {
+		if d.Flags&workload.First == 0 {
+			m["duplicates"]++
+			continue
+		}
+		if next, _ := slices.BinarySearch(acks, newest+1); next < len(acks) && d.At > p.Fault {
+			m["read_outage"] = max(m["read_outage"], float64(d.At-max(last, acks[next]))/float64(sim.Second))
+		}
+		last = d.At
+		if s := h.Send(d.ID); s.Outcome() == models.Acked {
+			newest = max(newest, s.Done)
+		}
+	}
+	return m
 }
 
 // holdTo compares one case and counts the figures that hold.
-func (m *measured) holdTo(t *testing.T, section *fidelity.Section, runs []*result.Result) (good, all int) {
+func (m *measured) holdTo(t *testing.T, section *fidelity.Section, runs []map[string]float64) (good, all int) {
 	t.Log(m.What)
 	for _, names := range truthMetrics {
 		f, ok := m.Metrics[names[0]]
@@ -200,7 +226,7 @@ func (m *measured) holdTo(t *testing.T, section *fidelity.Section, runs []*resul
 		all++
 		var values []float64
 		for _, r := range runs {
-			values = append(values, float64(r.Metrics[names[1]])/1e6)
+			values = append(values, r[names[1]])
 		}
 		slices.SortFunc(values, cmp.Compare)
 		why := f.differs(names[1], values)
