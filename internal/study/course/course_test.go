@@ -119,11 +119,11 @@ func TestALessonThatNoLongerHolds(t *testing.T) {
 			step.Request.Stuck = false
 		}
 	}
-	results[0].Metrics["read_downtime"] = -1
+	results[0].Metrics["read_outage"] = -1
 	delete(results[1].Metrics, "isr_min")
 	_, err = l.Resolve(results)
 	for _, want := range []string{
-		"stop 1: the run has no", "stop 4: the picture has no", `read_downtime < 16" does not hold`,
+		"stop 1: the run has no", "stop 4: the picture has no", `read_outage < 16" does not hold`,
 		`no figure "kafka-acks-all.isr_min"`, "0 choices are right",
 	} {
 		require.ErrorContains(t, err, want)

@@ -74,7 +74,8 @@ stops:
     zh: 网络恢复。broker-2 补齐了落下的消息，重新加入 ISR。
 
 figures:
-  - {metric: read_outage, en: Acknowledged messages unreadable, zh: 已确认的消息读不到}
+  - {metric: late_deliveries, en: Acknowledged messages unreadable for over 1 s, zh: 确认后超过 1 秒仍读不到的消息}
+  - {metric: read_outage, en: Reads stalled, zh: 消费停顿}
   - {metric: write_outage, en: Writes stalled, zh: 写入阻塞}
 verdict:
   en: >-
@@ -83,7 +84,7 @@ verdict:
   zh: acks=1 时生产者毫无察觉，消费者却等了 {kafka-acks1.read_outage}。acks=all 时生产者等了 {kafka-acks-all.write_outage}，但消息一经确认就能读到。
 holds:
   - kafka-acks1.write_outage == 0 and 10 < kafka-acks1.read_outage < 16
-  - kafka-acks-all.read_outage == 0 and 10 < kafka-acks-all.write_outage < 16
+  - kafka-acks-all.late_deliveries == 0 and 10 < kafka-acks-all.write_outage < 16
   - kafka-acks-all.isr_min == 2
 
 try:

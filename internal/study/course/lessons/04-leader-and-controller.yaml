@@ -24,9 +24,9 @@ question:
   en: Which of the two crashes stops writes?
   zh: 哪一次宕机会让写入中断？
 choices:
-  - {en: Only the leader's, zh: 只有 leader 宕机, if: zookeeper.leader.writes_stopped > 0 and zookeeper.controller.writes_stopped == 0}
-  - {en: Only the controller's, zh: 只有 controller 宕机, if: zookeeper.leader.writes_stopped == 0 and zookeeper.controller.writes_stopped > 0}
-  - {en: Both, zh: 两次都会, if: zookeeper.leader.writes_stopped > 0 and zookeeper.controller.writes_stopped > 0}
+  - {en: Only the leader's, zh: 只有 leader 宕机, if: zookeeper.leader.write_outage > 0 and zookeeper.controller.write_outage == 0}
+  - {en: Only the controller's, zh: 只有 controller 宕机, if: zookeeper.leader.write_outage == 0 and zookeeper.controller.write_outage > 0}
+  - {en: Both, zh: 两次都会, if: zookeeper.leader.write_outage > 0 and zookeeper.controller.write_outage > 0}
 
 stops:
   - at: {view: zk, step: down}
@@ -72,16 +72,16 @@ stops:
     zh: 随后 active controller 宕机。剩下的两个构成多数派，在 {since-fault}后选出新的 active controller。元数据以日志形式通过 Raft 复制，所以它无需重新加载。
 
 figures:
-  - {metric: leader.writes_stopped, en: Writes stalled by the leader's crash, zh: leader 宕机造成的写入中断}
-  - {metric: controller.writes_stopped, en: Writes stalled by the controller's crash, zh: controller 宕机造成的写入中断}
+  - {metric: leader.write_outage, en: Writes stalled by the leader's crash, zh: leader 宕机造成的写入中断}
+  - {metric: controller.write_outage, en: Writes stalled by the controller's crash, zh: controller 宕机造成的写入中断}
 verdict:
   en: >-
-    The leader's crash stalled writes for {zookeeper.leader.writes_stopped} with ZooKeeper and {kraft.leader.writes_stopped} with
+    The leader's crash stalled writes for {zookeeper.leader.write_outage} with ZooKeeper and {kraft.leader.write_outage} with
     KRaft, mostly to detect it. The controller's crash stalled none, and no message was lost.
-  zh: leader 宕机使写入中断了 {zookeeper.leader.writes_stopped}（ZooKeeper）和 {kraft.leader.writes_stopped}（KRaft），时间主要花在发现故障上。controller 宕机没有影响写入，全程也没有丢消息。
+  zh: leader 宕机使写入中断了 {zookeeper.leader.write_outage}（ZooKeeper）和 {kraft.leader.write_outage}（KRaft），时间主要花在发现故障上。controller 宕机没有影响写入，全程也没有丢消息。
 holds:
-  - 7 < kraft.leader.writes_stopped < zookeeper.leader.writes_stopped
-  - zookeeper.controller.writes_stopped == 0 and kraft.controller.writes_stopped == 0
+  - 7 < kraft.leader.write_outage < zookeeper.leader.write_outage
+  - zookeeper.controller.write_outage == 0 and kraft.controller.write_outage == 0
   - zookeeper.lost == 0 and kraft.lost == 0
 
 try:
@@ -91,8 +91,8 @@ try:
   system: zookeeper
   set: [{key: broker.zookeeper.session.timeout.ms, value: 6000}]
   choices:
-    - {en: "Yes, ZooKeeper is slower by design", zh: 还是更慢，这是 ZooKeeper 的架构决定的, if: zookeeper.leader.writes_stopped > 1.5 * kraft.leader.writes_stopped}
-    - {en: "No, it is as fast as KRaft", zh: 不，和 KRaft 一样快, if: zookeeper.leader.writes_stopped < 1.2 * kraft.leader.writes_stopped}
+    - {en: "Yes, ZooKeeper is slower by design", zh: 还是更慢，这是 ZooKeeper 的架构决定的, if: zookeeper.leader.write_outage > 1.5 * kraft.leader.write_outage}
+    - {en: "No, it is as fast as KRaft", zh: 不，和 KRaft 一样快, if: zookeeper.leader.write_outage < 1.2 * kraft.leader.write_outage}
   stops:
     - at: {view: zk, step: role, host: broker-2}
       highlight: [{fact: /brokers/ids/1}, {request: leader}, {host: broker-2}]
@@ -101,7 +101,7 @@ try:
         about as long.
       zh: 现在宕机 {since-fault}后，broker-1 的会话就过期了，controller 立即选出 broker-2。KRaft 用时也差不多。
   figures:
-    - {metric: leader.writes_stopped, en: Writes stalled by the leader's crash, zh: leader 宕机造成的写入中断}
+    - {metric: leader.write_outage, en: Writes stalled by the leader's crash, zh: leader 宕机造成的写入中断}
   verdict:
     en: >-
       Writes stall for only {zookeeper.write_outage}: the difference was the timeout. The trade-off is that a long GC pause

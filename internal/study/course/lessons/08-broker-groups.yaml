@@ -89,9 +89,9 @@ try:
   figures:
     - {metric: failed_sends, en: Failed sends, zh: 发送失败数}
   verdict:
-    en: Only {controller.failed_sends} sends fail, in a pause of {controller.writes_stopped}. Nearly all of the outage was the stale route.
-    zh: 只有 {controller.failed_sends} 次发送失败，写入仅停顿 {controller.writes_stopped}。之前的中断几乎全是路由过期造成的。
-  holds: [0 < controller.failed_sends < 15, controller.writes_stopped < 1.5]
+    en: Only {controller.failed_sends} sends fail, in about a second. Nearly all of the outage was the stale route.
+    zh: 只有 {controller.failed_sends} 次发送失败，写入仅停顿约 1 秒。之前的中断几乎全是路由过期造成的。
+  holds: [0 < controller.failed_sends < 15, controller.write_outage < 1.5]
 
 interview:
   en: >-

@@ -51,9 +51,9 @@ stops:
   - at: {view: three, step: deliver, from: n2, message: 4}
     highlight: [{request: deliver, last: 1}, {row: processed}]
     en: >-
-      The clients have reconnected; without mirrors they wait {plain.writes_stopped} for n1. The new master redelivers all messages
+      The clients have reconnected; without mirrors they wait {plain.write_outage} for n1. The new master redelivers all messages
       for which it has seen no consumer acknowledgement, so {mirrored-3.duplicates} arrive twice.
-    zh: 客户端已经重连；没有镜像的话，要等 n1 重启，中断 {plain.writes_stopped}。凡是没见到消费者 ack 的消息，新 master 都会重新投递，所以有 {mirrored-3.duplicates} 条重复。
+    zh: 客户端已经重连；没有镜像的话，要等 n1 重启，中断 {plain.write_outage}。凡是没见到消费者 ack 的消息，新 master 都会重新投递，所以有 {mirrored-3.duplicates} 条重复。
   - at: {view: five, step: replicate, host: n1}
     highlight: [{request: replicate, from: n1}, {request: deliver}]
     en: >-

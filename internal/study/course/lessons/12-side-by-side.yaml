@@ -36,9 +36,9 @@ stops:
     highlight: [{request: produce, last: 1, uncounted: true}, {request: ack, last: 1, uncounted: true}, {row: sent}]
     cards: [M02]
     en: >-
-      The leader crashes. Kafka waits for its session to expire, and elects a leader from the ISR. Writes resume after {kafka.writes_stopped}.
+      The leader crashes. Kafka waits for its session to expire, and elects a leader from the ISR. Writes resume after {kafka.write_outage}.
       The producer has kept retrying, so no send fails.
-    zh: leader 宕机。Kafka 要等它的会话过期，再从 ISR 中选出 leader，写入在 {kafka.writes_stopped}后恢复。生产者一直在重试，所以没有发送失败。
+    zh: leader 宕机。Kafka 要等它的会话过期，再从 ISR 中选出 leader，写入在 {kafka.write_outage}后恢复。生产者一直在重试，所以没有发送失败。
   - at: {view: elected, step: role}
     highlight: [{request: vote, last: 2}]
     en: >-
@@ -68,7 +68,7 @@ stops:
 figures:
   - {metric: lost, en: Acknowledged messages lost, zh: 丢失的已确认消息}
   - {metric: steady.throughput, en: Throughput before the crash, zh: 宕机前的吞吐量}
-  - {metric: writes_stopped, en: Writes down within the run, zh: 运行期间的写入中断}
+  - {metric: write_outage, en: Writes down within the run, zh: 运行期间的写入中断}
 verdict:
   en: >-
     RocketMQ was the fastest and lost {rocketmq.lost} messages, for the same reason: it acknowledged before it replicated.
@@ -77,7 +77,7 @@ holds:
   - 2 * kafka.steady.throughput < rocketmq.steady.throughput and 2 * rabbitmq.steady.throughput < rocketmq.steady.throughput
   - 135 < kafka.steady.throughput < 170 and 135 < rabbitmq.steady.throughput < 170
   - kafka.saturated.broker-1.network-out > 90 and rabbitmq.saturated.n1.network-out > 90
-  - rabbitmq.writes_stopped < 1 < kafka.writes_stopped < 31 < rocketmq.writes_stopped
+  - rabbitmq.write_outage < 1 < kafka.write_outage < 31 < rocketmq.write_outage
   - kafka.failed_sends == 0 and rocketmq.lost > 1000
 
 try:
