@@ -116,6 +116,7 @@ func (d *decoder) checkCaseKeys(p *pair, systems []string) bool {
 	o.readCase()
 	o.boolean("onRequest", false)
 	o.checkCaseModels()
+	o.dropFormerThreshold()
 	o.known = append(o.known, caseKeys...)
 	o.other = func(key string) i18n.Text {
 		if key == "cases" || slices.Contains(topKeys, key) {
@@ -141,7 +142,7 @@ func (o *object) readCase() *result.Case {
 // caseOf returns the scenario of a case, of which nothing is read yet.
 func (s *Scenario) caseOf(name string) *Scenario {
 	p := s.root.get("cases").find(name)
-	own := p.value.keep(caseKeys)
+	own := p.value.keep(withFormerThreshold(caseKeys))
 
 	// The lesson is about all cases together. A load replaces one in the other form, with which it could not be combined.
 	// What the case names itself is left to overlay, since null removes only a key that is there.

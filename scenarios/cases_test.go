@@ -171,10 +171,17 @@ func TestACaseWarnsOfTheChecksThatItDrops(t *testing.T) {
 	}
 }
 
+func TestTheFormerThresholdIsIgnoredWhateverItsValue(t *testing.T) {
+	s, problems := Load("s.yaml", []byte(shop+"outageThreshold: 200"))
+	require.Empty(t, problems.String())
+	require.Equal(t, "s.yaml:12:1: outageThreshold: this key no longer has any effect; slo is the only threshold for outages", s.Warnings.Error())
+}
+
 func TestACaseWarnsOfFormerNames(t *testing.T) {
 	c := casesOf(t, shop+"cases: {a: {outageThreshold: 50ms}}")[0]
 	require.Equal(t, "s.yaml:12:13: outageThreshold: this key no longer has any effect; slo is the only threshold for outages", c.Warnings.Error())
 	require.Equal(t, casesOf(t, shop+"cases: {a: {}}")[0].Canonical("classic"), c.Canonical("classic"))
+	require.Contains(t, casesOf(t, shop+"cases: {a: {}}", "outageThreshold=1s")[0].Warnings.Error(), "no longer has any effect")
 
 	c = casesOf(t, shop+"cases: {a: {expect: {classic: [failover < 9s]}}}")[0]
 	require.Equal(t, `s.yaml:12:32: expect.classic[0]: the metric failover no longer exists, so this check is read as "write_outage < 9s"; write that instead`,

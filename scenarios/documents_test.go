@@ -19,7 +19,6 @@ func TestReferenceHasEveryKey(t *testing.T) {
 			for _, key := range known {
 				switch {
 				case path == "systems", namesSystems(path), key == "en", key == "zh", slices.Contains(modelNames, key):
-				case key == formerThreshold: // it is only accepted, so that earlier files open
 				case slices.Contains([]string{"network", "disk", "cpu", "boot"}, path):
 					keys[path+"."+key] = true
 				default:

@@ -14,3 +14,8 @@ func (o *object) dropFormerThreshold() {
 		o.n.pairs = slices.Delete(slices.Clone(o.n.pairs), i, i+1)
 	}
 }
+
+// withFormerThreshold adds that key to those of the language, for where it is passed on until it is dropped.
+func withFormerThreshold(keys []string) []string {
+	return append(slices.Clip(keys), formerThreshold)
+}

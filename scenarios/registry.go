@@ -143,7 +143,7 @@ var commonEvents = []string{"process-ready", "process-died", "host-down", "host-
 // roles that every model has; coordinator is a model's own, RabbitMQ has none.
 var commonRoles = []string{"primary", "replica", "brokers", "all"}
 
-var topKeys = []string{"name", "title", "lesson", "teaches", "seeAlso", "seed", "maxOtherSeeds", "assumed", "duration", "warmup", "drain", formerThreshold,
+var topKeys = []string{"name", "title", "lesson", "teaches", "seeAlso", "seed", "maxOtherSeeds", "assumed", "duration", "warmup", "drain",
 	"slo", "workload", "streams", "hardware", "network", "disk", "cpu", "boot", "zones", "systems", "setup", "faults", "withoutFaults", "operations", "expect",
 	"allowProblems"}
 

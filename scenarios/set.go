@@ -206,7 +206,7 @@ func (s *Scenario) routes(path string) (routes [][]string, hint string, problem 
 	if head == "systems" && deeper {
 		path = rest
 		head, rest, deeper = strings.Cut(path, ".")
-	} else if slices.Contains(topKeys, head) {
+	} else if slices.Contains(withFormerThreshold(topKeys), head) {
 		switch {
 		case deeper && (head == "faults" || head == "operations" || head == "setup"):
 			return s.entryRoute(head, rest)
