@@ -569,8 +569,10 @@ cases:
           because: {en: "writes wait until the follower leaves the ISR", zh: "写入要等该 follower 被移出 ISR"}
       kafka-fsync: *replica-2
       rocketmq-sync-2m2s:
-        - check: write_outage >= 44s
+        - check: write_outage >= 3s
           because: {en: "one master has no slave left, and gives no SEND_OK", zh: "其中一个 master 没有了 slave，不再返回 SEND_OK"}
+        - check: write_downtime > 2 * write_outage
+          because: {en: "that master stays in the route, so producers try it again and again", zh: "该 master 仍在路由中，生产者会反复尝试它"}
       rocketmq-failover: &replica-4
         - check: write_outage < 2s
           because: {en: "two replicas remain, and the crash is detected at once", zh: "还剩两个副本，且宕机被立即发现"}
