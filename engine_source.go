@@ -25,7 +25,7 @@ import "embed"
 //go:embed internal/checker/*[^t].go internal/checker/count.go internal/checker/input.go internal/checker/inspect.go internal/checker/judgement.go internal/checker/nearest.go
 //go:embed internal/checker/autopsy/*[^t].go
 //go:embed internal/checker/impact/*[^t].go internal/checker/impact/impact.go internal/checker/impact/limit.go internal/checker/impact/select.go
-//go:embed internal/checker/ledger/*[^t].go
+//go:embed internal/checker/ledger/*[^t].go internal/checker/ledger/weight.go
 //go:embed internal/checker/outage/*[^t].go
 //go:embed internal/explain/ablation/*[^t].go
 //go:embed internal/explain/backlog/*[^t].go

@@ -1,11 +1,14 @@
 package scenarios
 
 import (
+	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/faults"
 	"github.com/mqsim/mqsim/internal/checker"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -72,9 +75,9 @@ func (c *schedule) expectation(n *node, path string, phases []string) (checker.E
 		return e, false
 	}
 	because, seed := e.Because, e.Seed
-	text, replaced := checker.Migrate(result.Plain(check.text))
+	text, replaced := checker.Migrate(result.Plain(check.text), result.Seconds(cmp.Or(c.slo, workload.DefaultSLO)))
 	for _, name := range replaced {
-		c.d.warn(check.at, path, "the metric %s no longer exists, so this check is read as %s; write that instead", name, quoted(text))
+		c.d.warn(check.at, path, "the metric %s no longer exists, so this check is read as %s; write that instead", name, strconv.Quote(text))
 	}
 	e, err := checker.ParseExpectation(text, c.metricNames()...)
 	if err == nil {

@@ -18,7 +18,7 @@ type schedule struct {
 	wants     func(system string) bool
 	findModel func(system string) string
 	duration  sim.Time
-	warmup    sim.Time
+	slo       sim.Time
 	faults    []string            // names of faults, for after:
 	taken     []string            // names of faults and operations
 	specs     map[string][]string // of these: the systems that they concern, nil = all

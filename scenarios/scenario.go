@@ -273,7 +273,7 @@ func (s *Scenario) decode(d *decoder) {
 		}
 		d.take("systems."+sys.Name, found)
 	}
-	c := &schedule{d: d, systems: s.Systems, names: s.names, wants: s.wants, duration: s.Duration, warmup: s.Warmup,
+	c := &schedule{d: d, systems: s.Systems, names: s.names, wants: s.wants, duration: s.Duration, slo: s.SLO,
 		specs: map[string][]string{}, grows: grows(s.root), findModel: previewEntries(s.sources, s.root.get("systems")).findModel}
 	s.Faults = c.readFaults(o)
 	s.Operations = c.operations(o, "operations")

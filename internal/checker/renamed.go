@@ -13,7 +13,7 @@ import (
 var metricWords = []*regexp.Regexp{regexp.MustCompile(`^\s*([a-z_]+)(?:[\s<>=!]|$)`), regexp.MustCompile(`[<>=*]\s*(?:[\w.-]+\.)?([a-z_]+)(?:\s|$)`)}
 
 // Migrate returns a check in today's metrics, and the names that it has replaced.
-func Migrate(check string) (migrated string, replaced []string) {
+func Migrate(check string, slo result.Number) (migrated string, replaced []string) {
 	migrated = check
 	for _, word := range metricWords {
 		at := word.FindStringSubmatchIndex(migrated)
@@ -28,11 +28,11 @@ func Migrate(check string) (migrated string, replaced []string) {
 	if len(replaced) == 0 || !strings.HasPrefix(strings.TrimSpace(check), replaced[0]) {
 		return migrated, replaced
 	}
-	return migrateBound(replaced[0], migrated), replaced
+	return migrateBound(replaced[0], migrated, slo), replaced
 }
 
 // migrateBound adapts the value of a check whose successor measures something else.
-func migrateBound(name, check string) string {
+func migrateBound(name, check string, slo result.Number) string {
 	left, op, right, err := splitAtOp(check)
 	if err != nil || right == "" {
 		return check
@@ -40,20 +40,20 @@ func migrateBound(name, check string) string {
 
 	switch {
 	case strings.HasSuffix(name, "_resumed"): // an outage that did not end fails every upper bound
-		flag, err := result.ParseNumber(right)
-		if err == nil && (Expectation{Op: op}).compare(one, flag) {
+		e, err := parser{}.parse("lost " + op.String() + " " + right) // any count will do
+		if err == nil && e.compare(one, e.Low) {
 			return left + " < 1000h"
 		}
 		return left + " > 0s"
-	case name == "read_lagging" || strings.HasSuffix(name, "_degraded"): // these were 0 while no message waited for longer than a second
+	case name == "read_lagging" || strings.HasSuffix(name, "_degraded"): // these were 0 while no message waited for longer than the SLO
 		e, err := parser{}.parse(check)
-		if err != nil || e.Right != nil || e.Low >= one {
+		if err != nil || e.Right != nil || e.Low >= slo {
 			return check
 		}
 		if e.DemandsHarm() {
-			return left + " > 1s"
+			return left + " > " + showValue(slo, result.UnitSeconds)
 		}
-		return left + " <= " + showValue(max(one, e.High), result.UnitSeconds)
+		return left + " <= " + showValue(max(slo, e.High), result.UnitSeconds)
 	}
 	return check
 }

@@ -7,7 +7,6 @@ import (
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/checker/outage"
 	"github.com/mqsim/mqsim/result"
-	"github.com/mqsim/mqsim/sim"
 )
 
 // This file turns what the rule for outages finds into metrics.
@@ -29,10 +28,10 @@ func (g *gauge) countService(side result.Side) *service {
 	s := &service{side: side, load: make([]int64, len(g.cells.from)), inTime: make([]int64, len(g.cells.from))}
 	traffic, cells := g.ledger.Traffic(side), g.cells.finger()
 	traffic.Messages = g.sel.narrow(side, traffic.Messages)
-	s.Figures = outage.Measure(traffic, func(due sim.Time, weight int64, isInTime bool) {
-		cell := cells.at(due)
-		s.load[cell] += weight
-		s.inTime[cell] += weight * flag(isInTime)
+	s.Figures = outage.Measure(traffic, func(m *outage.Message, isInTime bool) {
+		cell := cells.at(g.ledger.FindScheduled(side, m))
+		s.load[cell] += m.Weight
+		s.inTime[cell] += m.Weight * flag(isInTime)
 	})
 	return s
 }

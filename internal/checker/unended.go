@@ -58,10 +58,13 @@ func (j *Judgement) measureUnseen(ref Ref, during, after string) result.Number {
 	}
 	when, _ := j.in.within(during, after)
 
-	outages := g.serviceOf(side).Outages
+	s := g.serviceOf(side)
+	failed, passed := g.countFinalSends()
+	outages, isUnrecovered := slices.Concat(s.Outages, s.Trailing), failed > 0
 	if strings.HasSuffix(ref.Metric.Name, "_stopped") {
-		outages = g.serviceOf(side).Stops
-	} else if side == result.WriteSide && when.has(j.in.Ended) && g.hasFailedFinalSend() {
+		outages, isUnrecovered = s.Stops, failed > 0 && passed == 0
+	}
+	if side == result.WriteSide && isUnrecovered && when.has(j.in.Ended) {
 		return result.Never
 	}
 
@@ -75,11 +78,15 @@ func (j *Judgement) measureUnseen(ref Ref, during, after string) result.Number {
 	return seconds(unseen)
 }
 
-// hasFailedFinalSend reports whether writes of the selection still failed after the drain.
-func (g *gauge) hasFailedFinalSend() bool {
-	return slices.ContainsFunc(g.h.FinalSends, func(s workload.FinalSend) bool {
-		return s.Failed && g.sel.missed(&workload.Miss{Producer: uint16(s.Producer), Part: s.Part})
-	})
+// countFinalSends counts the sends of the selection after the drain.
+func (g *gauge) countFinalSends() (failed, passed int64) {
+	for _, s := range g.h.FinalSends {
+		if g.sel.missed(&workload.Miss{Producer: uint16(s.Producer), Part: s.Part}) {
+			failed += flag(s.Failed)
+			passed += flag(!s.Failed)
+		}
+	}
+	return failed, passed
 }
 
 // hitsPhase reports whether an outage lasted in some periods. It begins no earlier than its fault, although a message that was

@@ -47,6 +47,8 @@ type ProducerInfo struct {
 	Delay sim.Time
 	// Deferral is how long after their acknowledgement its messages are due: see models.Deferrer.
 	Deferral sim.Time
+	// FullSpeed are the periods in which its rate is max, in order. It then has a message to send at every instant.
+	FullSpeed [][2]sim.Time
 	// AbsentSince, if not 0, is when a fault stopped this client of a served session for good. Its writes are down from then on.
 	AbsentSince sim.Time
 }

@@ -200,6 +200,7 @@ func (p *producer) enter(step int, at sim.Time) {
 	if step+1 < len(p.rate) {
 		p.until = p.d.origin + p.rate[step+1].From
 	}
+	p.noteSpeed(at)
 	if s.Max || p.micros == 0 {
 		p.next = p.until
 		return
@@ -215,6 +216,17 @@ func (p *producer) enter(step int, at sim.Time) {
 		p.next = at + min(p.d.w.Rand("workload/poisson/"+p.spec.Name).Exp(p.period), longest)
 	}
 	p.next = min(p.next, p.until)
+}
+
+// noteSpeed records in the history whether the step that begins at an instant has the rate max.
+func (p *producer) noteSpeed(at sim.Time) {
+	periods, now := &p.d.h.Producers[p.index].FullSpeed, at-p.d.origin
+	if last := len(*periods) - 1; last >= 0 {
+		(*periods)[last][1] = min((*periods)[last][1], now)
+	}
+	if p.greedy && p.limit == 0 { // a backlog is no load
+		*periods = append(*periods, [2]sim.Time{now, p.until - p.d.origin})
+	}
 }
 
 // longest is a period beyond the end of any run, which the world's clock can still hold.

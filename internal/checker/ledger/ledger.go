@@ -22,6 +22,8 @@ type Run struct {
 	// Unreachable, if set, returns for how much of a period a subscriber could not have read a partition. The history
 	// cannot show that while the subscriber is busy with other partitions.
 	Unreachable func(group int, part uint32, from, to sim.Time) sim.Time
+	// Subscribes, if set, reports whether a consumer's filter matches the messages of a producer, both by name.
+	Subscribes func(consumer, producer string) bool
 	// BlockedUntil, if set, returns until when the broker did not read what a producer wrote to a partition at an instant.
 	// The history cannot show that for a producer that waits for no response.
 	BlockedUntil func(producer int, part uint32, at sim.Time) sim.Time
@@ -84,6 +86,7 @@ func New(run Run) *Ledger {
 	for p := range l.h.Producers {
 		l.accountWrites(p)
 		l.addAbsences(p)
+		l.addStandstills(p)
 	}
 	l.accountReads()
 	l.harms.addFindings(run.Findings, l.run.Ended)

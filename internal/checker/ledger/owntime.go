@@ -82,8 +82,12 @@ func (l *Ledger) listWork() [][]work {
 		}
 	}
 
+	takesTime := make([]bool, len(l.h.Groups))
+	for _, c := range l.h.Consumers {
+		takesTime[c.Group] = takesTime[c.Group] || c.Process > 0
+	}
 	for i, c := range l.h.Consumers {
-		if c.Start > 0 && c.Process > 0 { // a partition that it takes over has been waiting for another busy member
+		if c.Start > 0 && takesTime[c.Group] { // a partition that it takes over has been waiting for another busy member
 			all[i] = append(all[i], work{from: 0, to: c.Start})
 		}
 		if len(c.InHand) > 0 {

@@ -232,19 +232,20 @@ func (r *reader) accountGone(id sim.MsgID, s *workload.Send, f *Finding) {
 		r.out.Lost++
 	}
 
+	isCutOff := f.Cause == autopsy.UnreplicatedTail || f.Cause == autopsy.TruncatedByLeader // it was only on a deposed leader
 	switch harm := (result.Harm{Kind: f.Kind, Cause: f.Cause, By: f.By}); {
 	case harm.DroppedAtOnce():
 		r.addUnserved(id, s, r.h.Deliverable(id), false)
 	case r.isUnreachable(s, r.run.Duration-r.run.SLO, r.run.Duration): // nothing shows that the message is gone
 		r.addUnserved(id, s, min(r.until, r.run.Duration), true)
-	case f.Cause == autopsy.Retention:
-		r.addMissed(id, s)
-	default:
+	case isCutOff:
 		r.addUnserved(id, s, r.h.Deliverable(id), false)
+	default:
+		r.addMissed(id, s)
 	}
 }
 
-// addMissed notes that a stored message expired or was skipped. It had been waiting only if its partition could not be read.
+// addMissed notes that a stored message expired, or was skipped or lost. It had been waiting only if its partition could not be read.
 func (r *reader) addMissed(id sim.MsgID, s *workload.Send) {
 	at := r.h.Deliverable(id)
 	r.addUnserved(id, s, at, r.isUnreachable(s, at, at+r.run.SLO))

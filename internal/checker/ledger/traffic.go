@@ -2,6 +2,7 @@ package ledger
 
 import (
 	"math"
+	"slices"
 	"sort"
 
 	"github.com/mqsim/mqsim/internal/checker/outage"
@@ -33,10 +34,21 @@ func (l *Ledger) Traffic(side result.Side) outage.Traffic {
 
 	t.Messages = func(yield func(*outage.Message) bool) { l.yieldReads(false, yield) }
 	t.OwnTime = l.measureOwnTime
+	for _, p := range l.h.Producers {
+		t.LoadEnd = max(t.LoadEnd, l.run.Duration+p.Deferral)
+	}
 	for _, r := range l.readers {
 		t.Delays = append(t.Delays, r.delay)
 	}
 	return t
+}
+
+// FindScheduled returns when a message of the Traffic was due to be sent. One with a delay is due for its subscribers only later.
+func (l *Ledger) FindScheduled(side result.Side, m *outage.Message) sim.Time {
+	if producer, ok := ProducerOf(m); ok && side == result.ReadSide {
+		return m.Due - l.h.Producers[producer].Deferral
+	}
+	return m.Due
 }
 
 // ProducerOf returns the producer of a message of the Traffic. ok is false for the wait of an absent client.
@@ -181,6 +193,13 @@ func (r *reader) adopt(m *outage.Message, start sim.Time) {
 // addFailedSends lets the subscriber miss the messages that their producer could not send.
 func (r *reader) addFailedSends(producer int) {
 	start := r.start[producer]
+	wants := func(member int) bool {
+		return r.run.Subscribes(r.h.Consumers[member].Name, r.h.Producers[producer].Name)
+	}
+	if len(r.failures[producer]) == 0 || (r.run.Subscribes != nil && !slices.ContainsFunc(r.index.Members(r.group), wants)) {
+		return
+	}
+
 	for _, m := range r.failures[producer] {
 		isDelivered := m.ID.Seq() != unsentSeq && r.h.Received(r.group, m.ID) > 0
 		if start < r.run.Duration && !isDelivered && m.End >= start && m.Since < r.until {

@@ -1,8 +1,6 @@
 package ledger
 
 import (
-	"sort"
-
 	"github.com/mqsim/mqsim/internal/checker/outage"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/workload"
@@ -30,7 +28,7 @@ func (l *Ledger) accountWrites(producer int) {
 
 func (l *Ledger) accountSend(id sim.MsgID, s *workload.Send) {
 	out, from := &l.outcomes.Writes, &l.h.Producers[id.Producer()]
-	end := min(s.Done, l.run.Ended)
+	end := l.findEnd(id, s)
 	switch {
 	case l.h.Withdrawn(id):
 		out.Withdrawn++
@@ -41,11 +39,8 @@ func (l *Ledger) accountSend(id sim.MsgID, s *workload.Send) {
 	case s.Outcome() != models.Acked:
 		out.Unknown++
 		status, at := l.lastError(id), end
-		if status == Unanswered || (s.Done >= l.run.Ended && l.h.Resent) { // in the latter case it was resent after an error
+		if l.isUnanswered(id, s) {
 			at = s.Due
-			if from.Session(id.Seq()) < len(from.Sessions) {
-				end = s.Due // the producer died, and its successor does not wait for this message
-			}
 		}
 		l.addWriteHarm(result.HarmUnknown, status, id, at, s.FirstPart())
 		l.addFailure(id, s, end)
@@ -57,6 +52,20 @@ func (l *Ledger) accountSend(id sim.MsgID, s *workload.Send) {
 	default:
 		out.InTime++
 	}
+}
+
+// isUnanswered reports whether the last attempt of a send got no response.
+func (l *Ledger) isUnanswered(id sim.MsgID, s *workload.Send) bool {
+	wasResent := s.Done >= l.run.Ended && l.h.Resent
+	return s.Outcome() == models.Unknown && (wasResent || l.lastError(id) == Unanswered)
+}
+
+// findEnd returns until when a producer waited for a message. If it died meanwhile, its successor does not wait for that.
+func (l *Ledger) findEnd(id sim.MsgID, s *workload.Send) sim.Time {
+	if from := &l.h.Producers[id.Producer()]; l.isUnanswered(id, s) && from.Session(id.Seq()) < len(from.Sessions) {
+		return s.Due
+	}
+	return min(s.Done, l.run.Ended)
 }
 
 func (l *Ledger) addWriteHarm(kind result.HarmKind, status string, id sim.MsgID, at sim.Time, part uint32) {
@@ -81,11 +90,7 @@ func (l *Ledger) accountMiss(miss *workload.Miss) {
 	l.harms.add(harmKey{kind: result.HarmFailed, status: result.Unsent, group: -1}, noMessage, miss.Due, miss.Part, l.h.Producers[p].Name)
 
 	m := newAbsence(p, miss.Part, miss.Due, miss.Until)
-	m.ID, m.Weight = sim.NewMsgID(uint32(p), unsentSeq), 1
-	if l.run.Unpaced {
-		sends := l.h.Sends(p)
-		m.Weight = l.measureTimeToNext(p, miss.Due, sort.Search(len(sends), func(i int) bool { return sends[i].Due > miss.Due }))
-	}
+	m.ID, m.Weight = sim.NewMsgID(uint32(p), unsentSeq), l.weighMiss(miss)
 	l.failures[p] = append(l.failures[p], m)
 }
 
@@ -98,31 +103,6 @@ func (l *Ledger) describeSend(m *outage.Message, id sim.MsgID, s *workload.Send)
 	if l.h.Producers[m.Client].Serial && id.Seq() > 0 { // until the previous response it waited in its producer
 		m.Sent = min(max(s.Due, l.h.Send(id-1).Done), s.Done)
 	}
-}
-
-// weigh returns a message's part of the load. A producer without a schedule sends nothing while it is blocked, so that a count
-// of messages would hide its outages.
-func (l *Ledger) weigh(id sim.MsgID, s *workload.Send) int64 {
-	switch {
-	case s.Backlog():
-		return 0
-	case l.run.Unpaced:
-		return l.measureTimeToNext(int(id.Producer()), s.Due, int(id.Seq())+1)
-	}
-	return 1
-}
-
-// measureTimeToNext returns the nanoseconds from a due time to the producer's next one. seq is the number of its next send.
-func (l *Ledger) measureTimeToNext(producer int, due sim.Time, seq int) int64 {
-	sends, missed := l.h.Sends(producer), l.missed[producer]
-	next := l.run.Duration
-	if seq < len(sends) {
-		next = min(next, sends[seq].Due)
-	}
-	if i := sort.Search(len(missed), func(i int) bool { return missed[i].Due > due }); i < len(missed) {
-		next = min(next, missed[i].Due)
-	}
-	return int64(max(0, next-due))
 }
 
 // lastError is the last error that the producer of a message was given.

@@ -158,11 +158,11 @@ func (n *lane) measureOwnTime(t *Traffic, s *silence, from, to sim.Time) sim.Tim
 		return 0
 	}
 
-	consumer := s.before
+	consumer, part := s.before, n.part
 	if s.ending != nil {
-		consumer = s.ending.Consumer
+		consumer, part = s.ending.Consumer, s.ending.ServedBy
 	}
-	return t.OwnTime(n.client, consumer, n.part, max(from, n.stored[i].from), to)
+	return t.OwnTime(n.client, consumer, part, max(from, n.stored[i].from), to)
 }
 
 // measureSilenceAfter returns the time from an instant to the next success; 0 if that is within the limit.

@@ -93,7 +93,10 @@ type Figures struct {
 	Traffic
 	// Outages are those of any client on any partition, and Stops those of all of them together. Both are in order of time.
 	Outages, Stops []Outage
-	Late           []Late
+	// Trailing are the outages that began too late to count, and that no success ended. Stops have none, since everybody
+	// seems to be down when only the clients that are down have anything left to do.
+	Trailing []Outage
+	Late     []Late
 
 	everybody lane
 	clients   []client
@@ -108,13 +111,13 @@ type client struct {
 }
 
 // Measure applies the rule. It reports each message of the load to count, if that is set. The availability of any period follows from those.
-func Measure(t Traffic, count func(due sim.Time, weight int64, isInTime bool)) *Figures {
+func Measure(t Traffic, count func(m *Message, isInTime bool)) *Figures {
 	f := &Figures{Traffic: t, clients: make([]client, len(t.Delays))}
 	f.everybody = newLane(Nobody, Anywhere, t.SLO+slices.Max(append(slices.Clone(t.Delays), 0)))
 	for m := range t.Messages {
 		isLate := f.add(m)
 		if !isLate && count != nil {
-			count(m.Due, m.Weight, true)
+			count(m, true)
 		}
 	}
 
@@ -123,7 +126,7 @@ func Measure(t Traffic, count func(due sim.Time, weight int64, isInTime bool)) *
 	}
 	for i := 0; count != nil && i < len(f.Late); i++ {
 		m := &f.Late[i].Message
-		count(m.Due, m.Weight, f.isExcused(m))
+		count(m, f.isExcused(m))
 	}
 	return f
 }
@@ -226,9 +229,8 @@ func (f *Figures) findOutages() {
 		}
 		spans = append(spans, n.spans...)
 	}
-	isOutside := func(o Outage) bool { return o.To <= f.Warmup || o.From+f.SLO >= f.LoadEnd }
-	f.Outages = slices.DeleteFunc(f.join(spans), isOutside)
-	f.Stops = slices.DeleteFunc(f.join(f.everybody.spans), isOutside)
+	f.Outages, f.Trailing = f.selectCounted(f.join(spans))
+	f.Stops, _ = f.selectCounted(f.join(f.everybody.spans))
 
 	counts := map[*Span]bool{}
 	for _, o := range f.Outages {
@@ -239,6 +241,20 @@ func (f *Figures) findOutages() {
 	for _, n := range all {
 		n.spans = slices.DeleteFunc(n.spans, func(s *Span) bool { return !counts[s] })
 	}
+}
+
+// selectCounted returns the outages that count, and the open ones after those.
+func (f *Figures) selectCounted(list []Outage) (counted, trailing []Outage) {
+	for _, o := range list {
+		switch {
+		case o.To <= f.Warmup:
+		case o.From+f.SLO < f.LoadEnd:
+			counted = append(counted, o)
+		case o.IsOpen():
+			trailing = append(trailing, o)
+		}
+	}
+	return counted, trailing
 }
 
 // findLongestBreak returns how far apart two failures can be and still show that a lane was down between them: twice the usual time
@@ -262,7 +278,7 @@ func (f *Figures) measureUnseen(s *Span, longestBreak sim.Time) sim.Time {
 	switch {
 	case s.Ending != nil || s.hasResumed:
 		return 0
-	case s.IsLast() && s.To+longestBreak >= n.last: // its client has not given the partition up, but has stopped sending
+	case s.IsLast() && s.To+longestBreak >= n.newest: // its client has not given the partition up, but had no later messages
 		return workload.Never
 	}
 	return n.measureSilenceAfter(s.To)
