@@ -4,7 +4,9 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"sort"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/outage"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/workload"
@@ -16,12 +18,12 @@ import (
 
 // Incidents returns those of a run in order of time, without reasons, given what the rule has found for its Traffic.
 func (l *Ledger) Incidents(writes, reads *outage.Figures) []result.Incident {
-	list := l.addFailedFinalSends(l.listIncidents(result.WriteSide, writes))
+	list := l.addFailedFinalSends(l.listIncidents(result.WriteSide, writes, writes))
 	if len(reads.Late) > 0 {
 		// What keeps a message from being stored is told as an incident of writes.
 		stored := reads.Traffic
 		stored.Messages = func(yield func(*outage.Message) bool) { l.yieldReads(true, yield) }
-		list = append(list, l.listIncidents(result.ReadSide, outage.Measure(stored, nil))...)
+		list = append(list, l.listIncidents(result.ReadSide, outage.Measure(stored, nil), reads)...)
 	}
 	slices.SortStableFunc(list, func(a, b result.Incident) int { return cmp.Compare(a.From, b.From) })
 	return list
@@ -30,23 +32,23 @@ func (l *Ledger) Incidents(writes, reads *outage.Figures) []result.Incident {
 // incident is a result.Incident while its messages are counted.
 type incident struct {
 	result.Incident
-	party     int32 // the subscriber; all producers are one party
-	parts     map[uint32]bool
-	waits     map[int32]sim.Time // the longest, by producer or consumer
-	overtaken int64
+	party int32 // the subscriber; all producers are one party
+	parts map[uint32]bool
+	waits map[int32]sim.Time // the longest, by producer or consumer
 }
 
 // teller finds the incidents of one side.
 type teller struct {
 	*Ledger
 	*outage.Figures
+	whole     *outage.Figures // it also has the messages that were never stored, or were skipped
 	side      result.Side
 	incidents []*incident
 	producers users // see findUsers
 }
 
-func (l *Ledger) listIncidents(side result.Side, f *outage.Figures) (list []result.Incident) {
-	t := &teller{Ledger: l, Figures: f, side: side}
+func (l *Ledger) listIncidents(side result.Side, f, whole *outage.Figures) (list []result.Incident) {
+	t := &teller{Ledger: l, Figures: f, whole: whole, side: side}
 	incidentOf := t.addDowntime()
 
 	var slow []outage.Late
@@ -166,7 +168,11 @@ func (t *teller) describeOutage(in *incident, o *outage.Outage) {
 	}
 
 	if t.side == result.WriteSide && !in.Open && o.Unseen > 0 { // only a final send may have succeeded since
-		in.Quiet = result.Seconds(max(sim.Millisecond, min(o.Unseen, t.run.Duration-o.To)))
+		next := t.run.Duration
+		if i := sort.Search(len(t.Outages), func(i int) bool { return t.Outages[i].From > o.To }); i < len(t.Outages) {
+			next = t.Outages[i].From // a message was due then, although it did not succeed
+		}
+		in.Quiet = result.Seconds(max(sim.Millisecond, min(o.Unseen, next-o.To)))
 	}
 }
 
@@ -215,17 +221,27 @@ func (t *teller) measureProcessing(m *outage.Late) sim.Time {
 	return t.h.Consumers[m.Consumer].Process
 }
 
-// addSlowPeriod adds an incident for some messages. It is lag if they were mostly read in order.
+// addSlowPeriod adds an incident for some messages. It is lag if they were mostly read in order. Retries do not wait in that backlog,
+// and have a cause of their own.
 func (t *teller) addSlowPeriod(slow []outage.Late, to sim.Time) {
+	overtaken := sliceutil.Filter(slow, func(m outage.Late) bool { return m.Overtaken })
+	isLag := t.side == result.ReadSide && 2*len(overtaken) <= len(slow)
+	isRetry := func(m outage.Late) bool { return m.Overtaken && t.readers[m.Client].failed[m.ID] > 0 }
+	if isLag && slices.ContainsFunc(overtaken, isRetry) {
+		t.addSlowService(slices.DeleteFunc(slices.Clone(slow), isRetry))
+		t.addSlowService(sliceutil.Filter(overtaken, isRetry))
+		return
+	}
+
 	in := t.newIncident(result.Degraded, t.partyOf(slow[0].Client), max(0, slow[0].Sent), to)
 	for i := range slow {
 		t.count(in, &slow[i])
 	}
 	if t.side == result.ReadSide {
 		in.Open = to >= t.readers[in.party].until && slices.ContainsFunc(slow, func(m outage.Late) bool { return !m.Served })
-		if 2*in.overtaken <= in.Messages {
-			in.Kind = result.Lagging
-		}
+	}
+	if isLag {
+		in.Kind = result.Lagging
 	}
 }
 
@@ -243,9 +259,6 @@ func (t *teller) count(in *incident, m *outage.Late) {
 	}
 
 	in.Messages++
-	if m.Overtaken {
-		in.overtaken++
-	}
 	if s := t.h.Send(m.ID); t.side == result.WriteSide && (s == nil || s.Outcome() != models.Acked) {
 		in.Failed++
 	}
@@ -295,7 +308,7 @@ func (t *teller) nameClient(client int32) string {
 
 // listUsed returns the partitions on which a client has traffic, or else all that it could use.
 func (t *teller) listUsed(client int32) []uint32 {
-	used := t.ListPartitions(client)
+	used := t.whole.ListPartitions(client)
 	switch {
 	case len(used) > 0:
 		return used
