@@ -18,12 +18,13 @@ var benchFormat = format{
 // benchMetrics are what a benchmark line holds, in this order. An outage in seconds compares well, an
 // availability in percent does not (99.99 and 99.0 differ by one percent).
 var benchMetrics = []struct{ metric, unit string }{
-	{"write_outage", "write-outage-sec"}, {"read_outage", "read-outage-sec"}, {"write_unavailable", "write-unavailable-sec"},
-	{"failover", "failover-sec"}, {"lost", "lost-msgs"}, {"duplicates", "duplicate-msgs"}, {"reordered", "reordered-msgs"},
-	{"violations", "violations"}, {"rpo", "rpo-sec"}, {"write_served", "write-served-%"}, {"read_served", "read-served-%"},
+	{"write_downtime", "write-downtime-sec"}, {"read_downtime", "read-downtime-sec"}, {"write_outage", "write-outage-sec"}, {"read_outage", "read-outage-sec"},
+	{"writes_stopped", "writes-stopped-sec"}, {"reads_stopped", "reads-stopped-sec"}, {"peak_lag", "peak-lag-msgs"},
+	{"write_availability", "write-availability-%"}, {"read_availability", "read-availability-%"},
+	{"lost", "lost-msgs"}, {"duplicates", "duplicate-msgs"}, {"reordered", "reordered-msgs"}, {"failed_sends", "failed-msgs"},
+	{"violations", "violations"}, {"rpo", "rpo-sec"},
 	{"throughput", "msgs/sec"}, {"delivered_rate", "delivered-msgs/sec"}, {"p50", "p50-sec"}, {"p99", "p99-sec"}, {"e2e_p99", "e2e-p99-sec"},
 	{"amplification", "amplification-x"}, {"network_bytes", "network-B"}, {"disk_bytes", "disk-B"}, {"fsyncs", "fsyncs"},
-	{"write_downtime", "write-downtime-sec"}, {"read_downtime", "read-downtime-sec"}, {"failed_sends", "failed-msgs"},
 	{"offered_rate", "offered-msgs/sec"}, {"sustainable_throughput", "sustainable-msgs/sec"}, {"throughput_bytes", "B/s"},
 }
 
@@ -62,7 +63,7 @@ func bench(w io.Writer, f *result.File, _ Options) error {
 		}
 		line += "/system=" + strings.NewReplacer(" ", "", "/", "_").Replace(r.System) + " 1"
 		for _, m := range benchMetrics {
-			if v, ok := r.Metrics[m.metric]; ok && trackable(m.metric, v, r.Metrics["write_downtime"]) {
+			if v, ok := r.Metrics[m.metric]; ok && !v.IsNever() {
 				line += " " + v.String() + " " + m.unit
 			}
 		}

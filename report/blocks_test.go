@@ -28,7 +28,7 @@ func TestTheTableDoesNotReassure(t *testing.T) {
 		"every broker is dead": {
 			`systems: {kafka: {version: "4.1"}}
 faults: [{at: 5s, duration: 15s, action: kill, selector: brokers, mode: all}]`,
-			`kill brokers at 5 s for 15 s .* kafka 0 0 20/s writes 19\.\d s \S+ reads 19\.\d s`,
+			`kill brokers at 5 s for 15 s .* kafka 0 0 20/s writes 19\.\d s \S+ 5\d% available reads 19\.\d s`,
 		},
 		"writes are confirmed and dropped": {
 			`systems: {rabbitmq: {version: "3.10"}}

@@ -24,7 +24,7 @@ type cluster struct {
 }
 
 func (y *system) writeDowntime() stat {
-	return y.over(duration{result.WriteSide, downtimeOf}.figure)
+	return y.over(downtimeOf(result.WriteSide))
 }
 
 // clusters groups systems by their write downtime, the shortest first.

@@ -2,6 +2,7 @@ package report
 
 import (
 	"fmt"
+	"maps"
 
 	"github.com/mqsim/mqsim/result"
 )
@@ -26,13 +27,13 @@ type shape struct {
 func crashShapes() []shape {
 	return []shape{
 		{system: "kafka", model: "kafka", from: 10_600, to: 24_800, how: "new leader", by: "failover", p50: 1100, p99: 4200, amplification: 203,
-			expect: []result.Expectation{{Check: "lost == 0", Pass: true, Actual: "0", Line: 52}, {Check: "failover in 12s..23s", Pass: true, Actual: "14.2 s", Line: 52}}},
+			expect: []result.Expectation{{Check: "lost == 0", Pass: true, Actual: "0", Line: 52}, {Check: "write_outage in 12s..23s", Pass: true, Actual: "14.2 s", Line: 52}}},
 		{system: "kafka-acks1", model: "kafka", from: 10_600, to: 24_800, how: "new leader", by: "failover", lost: 3, cause: "unreplicated-tail",
 			class: result.Allowed, allowed: "acks=1", p50: 700, p99: 3100, amplification: 203,
 			expect: []result.Expectation{{Check: "lost == 0", Pass: false, Actual: "3", Line: 58,
 				Because: result.Text{En: "this expectation is here to fail", Zh: "此处故意不成立"}}}},
 		{system: "rocketmq", model: "rocketmq", from: 10_600, to: 41_600, how: "same master back", by: "repair", p50: 900, p99: 3000, amplification: 108,
-			expect: []result.Expectation{{Check: "lost == 0", Pass: true, Actual: "0", Line: 61}, {Check: "failover >= 30s", Pass: true, Actual: "31 s", Line: 61}},
+			expect: []result.Expectation{{Check: "lost == 0", Pass: true, Actual: "0", Line: 61}, {Check: "write_outage >= 30s", Pass: true, Actual: "31 s", Line: 61}},
 			why: []result.Why{{Text: result.Text{En: "classic RocketMQ promotes no slave: writes wait for the same master",
 				Zh: "经典模式的 RocketMQ 不会提升从节点：写入要等原主节点恢复"}, Source: "BrokerController.java, 4.9", Against: "kafka"}}},
 		{system: "rocketmq-2-groups", model: "rocketmq", from: 10_600, to: 10_600, p50: 900, p99: 3000, amplification: 108, duplicates: 2,
@@ -40,11 +41,14 @@ func crashShapes() []shape {
 		{system: "rabbitmq-classic", model: "rabbitmq", from: 10_600, to: 10_600, lost: 12740, cause: "acked-while-home-down",
 			class: result.Known, allowed: "drop-and-ack 3.8-3.10", p50: 2300, p99: 9800, amplification: 0},
 		{system: "rabbitmq-mirrored", model: "rabbitmq", from: 10_600, to: 11_020, how: "promoted mirror", by: "failover", p50: 2600, p99: 11_000, amplification: 412,
-			expect: []result.Expectation{{Check: "write_outage < 2s", Pass: true, Actual: "420 ms", Line: 64}}},
+			expect: []result.Expectation{{Check: "write_outage < 2s", Pass: true, Actual: "0 s", Line: 64}}},
 	}
 }
 
-const millis int64 = 1_000_000
+const (
+	millis int64 = 1_000_000
+	slo          = 1000 * millis
+)
 
 // run makes the result of a shape; stretch (ms) lengthens its outage, as another seed would.
 func (s shape) run(seed uint64, stretch int64) *result.Result {
@@ -72,10 +76,10 @@ func (s shape) run(seed uint64, stretch int64) *result.Result {
 			r.Verdict = result.Fail
 		}
 	}
-	if gap > 0 {
+	if gap > slo {
 		for _, kind := range []string{"write", "read"} {
 			r.Outages = append(r.Outages, result.Outage{Kind: kind, Scope: "full", From: result.Seconds(s.from * millis), To: result.Seconds(to * millis),
-				Fault: "crash", Edge: "start", EndedBy: s.by, EndedHow: s.how, Budget: budgetOf(s.from, to)})
+				Fault: "crash", Edge: "start", EndedBy: s.by, EndedHow: s.how, Share: result.Int(100), Stopped: result.Extent{Length: result.Seconds(gap)}})
 		}
 	}
 	s.account(r, to)
@@ -125,11 +129,11 @@ func (s shape) story(to int64) []result.Moment {
 	if length := released(span(ms(to - s.from))); to > s.from {
 		resumed := moment(to, result.MomentResumed, "writes resume after "+length+" of downtime", "写入恢复，共中断 "+length)
 		resumed.Because = leaderDown
-		if to-s.from < 1000 {
-			resumed = moment(to, result.MomentPause, "writes resume after a pause of "+length, "写入恢复，停顿 "+length)
-		}
 		out = append(out, moment(to-160, result.MomentNoticed, "the session of broker-1 expires", "broker-1 的会话过期"),
-			moment(to-155, result.MomentTakesOver, "broker-2 leads t0-0", "broker-2 当选 t0-0 的 leader"), resumed)
+			moment(to-155, result.MomentTakesOver, "broker-2 leads t0-0", "broker-2 当选 t0-0 的 leader"))
+		if (to-s.from)*millis > slo {
+			out = append(out, resumed)
+		}
 	}
 	out = append(out, moment(42_000, result.MomentBack, "broker-1 is up again", "broker-1 启动完成"))
 	out[len(out)-1].Minor = true
@@ -218,12 +222,15 @@ func story() []result.Step {
 }
 
 func (s shape) metrics(gap int64) result.Metrics {
-	served := 58_000*millis - gap
+	if gap <= slo {
+		gap = 0
+	}
+	down, availability := result.Seconds(gap), result.Percent(58_000*millis-gap, 58_000*millis)
 	return result.Metrics{
 		"attempted": result.Int(30000), "acked": result.Int(29500), "rejected": result.Int(0), "unknown": result.Int(500),
 		"delivered": result.Int(29500 - s.lost), "duplicates": result.Int(s.duplicates), "lost": result.Int(s.lost),
-		"write_outage": result.Seconds(gap), "read_outage": result.Seconds(gap),
-		"write_served": result.Percent(served, 58_000*millis), "read_served": result.Percent(served, 58_000*millis),
+		"write_downtime": down, "read_downtime": down, "write_outage": down, "read_outage": down, "writes_stopped": down, "reads_stopped": down,
+		"write_availability": availability, "read_availability": availability,
 		"given_up": result.Int(map[string]int64{"rocketmq": 500}[s.system]),
 		"p50":      result.Seconds(s.p50 * 1000), "p99": result.Seconds(s.p99 * 1000), "amplification": result.Ratio(s.amplification, 100),
 	}
@@ -271,10 +278,20 @@ func crash() *result.File {
 	return f
 }
 
-// older is a file of a release that had no timeline and no ledger.
+// older is a file of a release that had no timeline and no ledger, and whose outages were the gaps between two successes.
 func older() *result.File {
 	f := crash()
-	for _, r := range f.Results {
+	for i, s := range crashShapes() {
+		r, gap := f.Results[i], (s.to-s.from)*millis
+		maps.DeleteFunc(r.Metrics, func(name string, _ result.Number) bool { return result.IsRedefined(name) })
+		r.Outages = nil
+		for _, side := range []string{"write", "read"} {
+			r.Metrics[side+"_outage"], r.Metrics[side+"_served"] = result.Seconds(gap), result.Percent(58_000*millis-gap, 58_000*millis)
+			if gap > 0 {
+				r.Outages = append(r.Outages, result.Outage{Kind: side, Scope: "full", From: ms(s.from), To: ms(s.to),
+					Fault: "crash", Edge: "start", EndedBy: s.by, EndedHow: s.how, Budget: budgetOf(s.from, s.to)})
+			}
+		}
 		r.Story, r.Advice, r.GivenUp = nil, nil, nil
 		r.Ledger, r.Incidents, r.Harms, r.Load.Rate = nil, nil, nil, result.Text{}
 	}
@@ -320,7 +337,6 @@ func troubled() *result.File {
 	broken.Broken = []result.Broken{{Invariant: "slave-equals-master", Detail: "broker-a-1 holds other bytes at offset 4096", T: result.Seconds(12_345 * millis), Step: 88123}}
 	f.Results[2].Stuck = "broker-a-1 stays a slave: nothing promotes it"
 	f.Results[2].Incidents[0].Open, f.Results[2].Incidents[0].PartitionsOf = true, 2
-	f.Results[2].Outages[0].Open = true
-	f.Results[2].Outages[0].To = result.Int(60)
+	f.Results[2].Outages[0].Open, f.Results[2].Outages[0].Stopped.Open = true, true
 	return f
 }

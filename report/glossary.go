@@ -28,19 +28,17 @@ func glossary() []meaning {
 	type words = []i18n.Msg
 	return []meaning{
 		{words{labelSystem}, "A broker and its configuration, as named in the scenario. All systems in a scenario run with the same load and faults."},
-		{words{labelStop, labelWritesStopped, labelDeliveriesStopped, labelWrites, labelReads}, "Total downtime is the longest time without any " +
-			"acknowledgement, or without any delivery, while messages were due or waiting. Partial downtime has a line of its own. " +
-			"35+ s had not ended on some seed. See writes_stopped and deliveries_stopped."},
-		{append(pageWords("KeyPartial"), labelPartly), "Partial downtime is the longest downtime of some partitions, queues or clients, while " +
-			"others kept working or a few requests succeeded. See write_downtime and delivery_downtime."},
-		{words{labelDown, labelIncidents}, "A partition or queue is down while it acknowledges no writes, or delivers nothing although messages " +
-			"are waiting, for longer than the SLO (1 s by default). See write_downtime and read_downtime."},
+		{words{labelStop, labelWriteDowntime, labelReadDowntime, labelWrites, labelReads}, "Downtime is the sum of all outages, including those of " +
+			"a single partition, queue or client. 35+ s had not ended on some seed. See write_downtime and read_downtime."},
+		{append(pageWords("KeyPartial"), labelDown, labelIncidents), "A client is down on a partition or queue while its messages wait or fail " +
+			"there, and none is served for longer than the SLO (1 s by default). An outage lasts while any client is down."},
 		{words{labelUntilRepair}, "A fault lasted at least 30 s, and the clients were down until it ended."},
 		{words{labelUnrecovered}, "The clients were still down when the run ended."},
-		{append(pageWords("KeyImpaired"), labelDegraded, labelLagging, labelSlow, labelBehind), "Slow or degraded: requests were served more " +
-			"slowly than the SLO allows, or only some were served. Behind or lagging: consumers kept consuming, but had a backlog."},
-		{words{labelGap}, "The longest time between two successful requests from any client. Unlike downtime, it includes pauses shorter than the " +
-			"SLO, but one healthy partition can mask an unavailable one. See write_outage."},
+		{append(pageWords("KeyImpaired"), labelDegraded, labelLagging), "Degraded: requests were served more slowly than the SLO allows, " +
+			"or only some were served. Lagging: consumers kept consuming, but had a backlog."},
+		{words{labelPeakLag}, "The highest number of acknowledged messages that one subscriber had yet to process. See peak_lag."},
+		{words{labelGap}, "The longest outage, even if it hit only one partition, queue or client. " +
+			"See write_outage and read_outage."},
 		{append(pageWords("KeyLost"), labelLost), "Messages that were acknowledged, were delivered to no consumer, and can no longer be read from the cluster."},
 		{words{labelExpired, "expired", "dropped"}, "Acknowledged messages that a configured TTL, length limit or retention removed before any " +
 			"consumer received them. The metric lost includes them."},
@@ -67,13 +65,14 @@ func glossary() []meaning {
 		{words{summary.LabelSlowService, summary.LabelSlowWrites, summary.LabelSlowReads, summary.LabelSomeFail},
 			"A wait in which messages still got through, but later than the SLO allows, or not all of them."},
 		{words{labelCauses}, "The summary table of a scenario with cases has the worst seed of each system. " +
-			"9 / 30 s: all producers or all consumers were down for 9 s, and the last client for 30 s."},
+			"9 / 30 s: all producers or all consumers were down for 9 s at a stretch, and the downtime was 30 s in all."},
 		{words{labelInjected}, "The faults and operations that took effect."},
 		{words{labelWeak}, "Sends that RocketMQ stored but for which it returned a status other than SEND_OK, such as FLUSH_SLAVE_TIMEOUT: the required flush or replication had not completed."},
 		{words{labelUnread}, "Acknowledged messages that were still in a consumer group's backlog when the run ended."},
 		{words{labelDuplicated}, "Messages that one consumer group received more than once."},
 		{words{labelReordered, "reordered"}, "Messages that were delivered after a later message from the same producer to the same partition."},
-		{words{labelAvailability}, "Writes: the percentage of messages acknowledged within the SLO of their scheduled send time. Reads: the percentage of acknowledged messages delivered within the SLO."},
+		{words{labelAvailability, labelAvailable}, "The percentage of messages that were acknowledged (writes) or processed (reads) within the SLO " +
+			"of their scheduled send time. See write_availability and read_availability."},
 		{append(pageWords("LatencyChart"), labelLatency), "The time from a message's scheduled send time to its acknowledgement: the median and the 99th " +
 			"percentile. The latter is a lower bound, because real brokers also pause and stall."},
 		{words{labelAmplification}, "Bytes sent between servers per byte of acknowledged messages."},

@@ -141,8 +141,8 @@ func shownRun(y *system) *result.Result {
 		return nil
 	}
 	downtime := func(r *result.Result) result.Number {
-		write, _ := duration{result.WriteSide, downtimeOf}.figure(r)
-		read, _ := duration{result.ReadSide, downtimeOf}.figure(r)
+		write, _ := downtimeOf(result.WriteSide)(r)
+		read, _ := downtimeOf(result.ReadSide)(r)
 		return max(write, read)
 	}
 	return slices.MaxFunc(valid, func(a, b *result.Result) int {

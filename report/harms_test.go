@@ -42,21 +42,16 @@ func TestEachTopicHasItsOwnCause(t *testing.T) {
 func TestAFailedExpectationGetsItsCause(t *testing.T) {
 	r := draw{writes: 18}.result(1)
 	r.Harms = []result.Harm{{Kind: result.HarmDuplicate, Count: 1, Reasons: because("a retry", 0)}}
-	r.Outages = []result.Outage{{Kind: "write", To: second / 2, Reasons: []result.Reason{{To: second / 2, Text: result.Text{En: "a handover"}}}}}
 	r.Expectations = []result.Expectation{{Check: "write_downtime < 5s"}}
 	require.NotContains(t, screenOf(t, r), "a retry", "one message is not notable")
 
 	r.Expectations = append(r.Expectations, result.Expectation{Check: "duplicates == 0"})
 	require.Contains(t, screenOf(t, r), "The master is down. 0.0 s 1 message was duplicated: a retry.")
-
-	r.Metrics["writes_stopped"] = 0
-	r.Incidents, r.Expectations = nil, []result.Expectation{{Check: "write_outage < 100ms"}}
-	require.Contains(t, screenOf(t, r), "0.0–0.5 s No writes: a handover.")
 }
 
 func TestALossIsBlamedOnlyForAStopThatDowntimeLeaves(t *testing.T) {
 	r := draw{lost: 9}.result(1)
-	r.Metrics["deliveries_stopped"] = result.Int(39)
+	r.Metrics["read_downtime"] = result.Int(39)
 	r.Incidents = []result.Incident{outage(result.WriteSide, 0, 20, "election", "a", "b"), outage(result.ReadSide, 20, 19, "stale route", "a", "b")}
 	require.NotContains(t, screenOf(t, r), "delivered nothing")
 
@@ -71,7 +66,7 @@ func TestWeakAcksAreAWaitWithACount(t *testing.T) {
 	r.Incidents = []result.Incident{slow(outage(result.WriteSide, 0, 67, "no slave", "a", "b"))}
 	r.Incidents[0].Weak = 670
 	require.Contains(t, screenOf(t, r),
-		"writes were degraded for 67 s; 670 messages were weakly acknowledged 0–67 s Weak acks: no slave. Details")
+		"writes were degraded; 670 messages were weakly acknowledged 0–67 s Weak acks: no slave. Details")
 }
 
 func TestAReportHasVersionsAndTheSizeOfFaults(t *testing.T) {

@@ -8,6 +8,7 @@ import (
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/impact"
+	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -273,7 +274,7 @@ func (t *table) wordOutagePeriod(o result.Outage) string {
 	if o.Open {
 		length = t.st.atLeast + length
 	}
-	return t.join(comma, t.say(labelDown, length), between(t.st, o.From, o.To), t.say("for %s of the load", percent(o.Share, 0)+"%"))
+	return t.join(comma, t.say(labelDown, length), between(t.st, o.From, o.To), t.say("for %s of the load", summary.FormatPercent(o.Share)+"%"))
 }
 
 // isPartial reports whether some partitions or producers had no incident like one while it lasted.

@@ -20,9 +20,7 @@ x-must-not: [{blocker: unknown}, {kind: down, count: ..1}]`},
 		{"hot-partition", "one-key", `{x-must: [{rule: backlog.hot-partitions, names: [1, 4]}], x-must-not: [{blocker: unknown}]}`},
 		{"throttled-reassignment", "kafka", `{x-must: [{side: write, kind: degraded, partition: orders-0, partitions: 1}], x-must-not: [{kind: down}]}`},
 		{"log-compaction", "compact", `{x-must: [{event: harm, text: "as configured: log compaction"}], x-must-not: [{harm: lost}]}`},
-		{"replica-crash", "rocketmq", `
-x-must: [{event: impaired, text: get a weak acknowledgement without delay}]
-x-must-not: [{event: impaired, text: [without delay, wait up to]}]`},
+		{"replica-crash", "rocketmq", `{x-must: [{harm: weak, status: SLAVE_NOT_AVAILABLE, rule: common.server-down}], x-must-not: [{kind: down, length: 4..}]}`},
 		{"returned-with-an-empty-disk", "kafka-by-id", `{x-must: [{text: quirk stale-alter-partition forced on}], x-must-not: [{text: forced off}]}`},
 		{"poison-message", "rocketmq", `{x-must: [{harm: waiting, status: retrying}], x-must-not: [{harm: skipped}]}`},
 		{"unsynced-mirror", "rabbitmq-when-synced", `{x-must: [{names: ha-sync-mode=manual}], x-must-not: [{names: ha-sync-mode=automatic}]}`},

@@ -75,7 +75,8 @@ func (t *table) composeCell(o *outcome) *MatrixCell {
 		ranges, c.Causes = append(ranges, t.rangeText(o.price.stat, t.selectFormat(o.price.show))), append(c.Causes, t.explainPrice(o)...)
 	case result.ShowDowntime:
 		for _, side := range sides {
-			ranges = append(ranges, t.say(sideLabels[side])+" "+t.join(brackets, strings.SplitN(t.stopCell(row{system: o.system}, side).text, "\n", 2)...))
+			lines := strings.SplitN(t.serviceCell(row{system: o.system}, side).text, "\n", 2)
+			ranges = append(ranges, t.say(sideLabels[side])+" "+t.join(brackets, lines...))
 		}
 		for _, r := range o.runs[0].Spread.Explained() {
 			if r.Seed == o.seeds[result.ShowDowntime] { // the cell has the figure of this seed, so it needs its causes

@@ -168,7 +168,7 @@ func (o *outcome) weigh(show result.Show) (weight int, seed uint64) {
 		return 3, o.seeds[result.ShowLoss]
 	case len(o.objections) > 0:
 		return 2, o.objections[0].run.Seed
-	case o.downtime.Longest.Length >= briefOutage:
+	case o.downtime.Total >= briefOutage:
 		return 1, o.seeds[show]
 	}
 	return 0, o.seeds[show]

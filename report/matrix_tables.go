@@ -69,8 +69,9 @@ func (t *table) askQuestion(m *Matrix, part MatrixTable) (question, hint string)
 	}
 
 	outcomes := m.listOutcomes(part.Columns...)
+	hint = t.say("all outages together")
 	if slices.ContainsFunc(outcomes, func(o *outcome) bool { return hitsSomeLonger(o.downtime) }) {
-		hint = t.say("all producers or consumers / the last client")
+		hint = t.say("longest outage of all producers or consumers / all outages together")
 	}
 	return t.say("How long are clients down?"), hint
 }
@@ -84,8 +85,8 @@ func hitsSomeLonger(d impact.Downtime) bool {
 		return max(d.Writes, d.Reads) == impact.Some
 	}
 
-	last, all := roundToSeconds(d.Longest.Length), roundToSeconds(d.Stopped) // as the cell prints them
-	return last >= briefOutage && last > all && impact.Exceeds(d.Longest.Length, d.Stopped)
+	last, all := roundToSeconds(d.Total), roundToSeconds(d.Stopped) // as the cell prints them
+	return last >= briefOutage && last > all && impact.Exceeds(d.Total, d.Stopped)
 }
 
 func roundToSeconds(n result.Number) result.Number {
@@ -113,14 +114,14 @@ func (t *table) wordEntry(o *outcome, show result.Show) (e MatrixEntry) {
 
 func (t *table) wordDowntime(o *outcome) MatrixEntry {
 	d := o.downtime
-	e := MatrixEntry{Text: t.wordOutage(d), Value: d.Longest.Length}
+	e := MatrixEntry{Text: t.wordOutage(d), Value: d.Total}
 
 	switch slow := t.wordSlowService(o); {
 	case d.IsStuck():
 		e.Tone = toneStuck
-	case d.Longest.Open || d.Longest.Length >= longOutage:
+	case d.Longest.Open || d.Total >= longOutage:
 		e.Tone = toneLong
-	case d.Longest.Length >= briefOutage:
+	case d.Total >= briefOutage:
 		e.Tone = toneShort
 	case slow != "":
 		e.Text, e.Tone = t.join(comma, e.Text, slow), toneShort
@@ -131,9 +132,9 @@ func (t *table) wordDowntime(o *outcome) MatrixEntry {
 // wordOutage is "9 / 30 s", or one figure if that says as much.
 func (t *table) wordOutage(d impact.Downtime) string {
 	if hitsSomeLonger(d) {
-		return t.wordStop(d) + " / " + t.wordLongest(d)
+		return t.wordStop(d) + " / " + t.wordTotal(d)
 	}
-	return t.wordLongest(d)
+	return t.wordTotal(d)
 }
 
 // wordStop tells for how long all producers or all consumers were down. A plain figure shares the unit of the one that follows it.
@@ -148,17 +149,17 @@ func (t *table) wordStop(d impact.Downtime) string {
 	}
 }
 
-// wordLongest tells the downtime of the last client.
-func (t *table) wordLongest(d impact.Downtime) string {
+// wordTotal tells the downtime: the sum of the outages of any client.
+func (t *table) wordTotal(d impact.Downtime) string {
 	switch {
 	case d.OpenWrites+d.OpenReads > impact.None:
 		return t.nameSide(d.OpenWrites, d.OpenReads, labelUnrecovered)
 	case d.IsStuck():
 		return t.nameSide(d.Writes, d.Reads, labelUntilRepair)
 	case d.Longest.Open:
-		return t.say("over %s s", d.Longest.Length.Fixed(0))
+		return t.say("over %s s", d.Total.Fixed(0))
 	}
-	return t.say("%s s", d.Longest.Length.Fixed(0))
+	return t.say("%s s", d.Total.Fixed(0))
 }
 
 // nameSide puts the side on which more clients were down before the end of their downtime.
@@ -174,15 +175,19 @@ func (t *table) nameSide(writes, reads impact.Reach, end i18n.Msg) string {
 
 // wordSlowService tells why a cell without downtime is not healthy; "" if it is.
 func (t *table) wordSlowService(o *outcome) string {
-	writes, reads := impact.MeasureWorst(o.everySeed, result.WriteSide), impact.MeasureWorst(o.everySeed, result.ReadSide)
+	lasts := func(side result.Side, kind result.IncidentKind) bool {
+		f := impact.Figure{Side: side, Kind: kind}
+		return f.Measure(f.FindWorst(o.everySeed)) >= briefOutage
+	}
+
 	switch {
 	case slices.ContainsFunc(o.everySeed, impact.FigureOf(result.HarmWeak).IsNotable):
 		return t.say("weak acks")
 	case slices.ContainsFunc(o.everySeed, impact.FigureOf(result.HarmFailed).IsNotable):
 		return t.say("sends fail")
-	case max(writes.Slow.Length, reads.Slow.Length) >= briefOutage:
+	case lasts(result.WriteSide, result.Degraded) || lasts(result.ReadSide, result.Degraded):
 		return t.say("but slow")
-	case reads.Behind.Length >= briefOutage:
+	case lasts(result.ReadSide, result.Lagging):
 		return t.say("reads lag")
 	}
 	return ""

@@ -11,7 +11,6 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/internal/checker/impact"
-	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
@@ -55,7 +54,7 @@ func TestCasesArePrintedAsAMatrix(t *testing.T) {
 	f := runCases(t, casesOfTwo, 2)
 	text := render(t, "table", f, Options{})
 	for _, want := range []string{
-		`^How long are clients down\? \(all producers or consumers / the last client\) <leader> killed isolated replica `,
+		`^How long are clients down\? \(longest outage of all producers or consumers / all outages together\) <leader> killed isolated replica `,
 		`classic until repair \d s / writes: n/a until repair `, // it has no replica
 		`quorum [01] s \d s / writes: [01] s until repair `,     // the majority elects a leader, and one producer waits
 		`never arrive\? .*classic all \d+ .*quorum 0 `,
@@ -150,7 +149,7 @@ cases:
 
 	rows := listEntries(m.Tables[0])
 	require.Regexp(t, `^((\d+ / )?\d+ s( \| |$)){5}`, rows[0], "it fails over, whenever the fault ends")
-	require.Regexp(t, `^\d+ s( \| writes: until repair){2} \| writes: did not recover \| over \d+ s$`, rows[1], "consumers of the slave are only idle")
+	require.Regexp(t, `^\d+ s( \| until repair){2} \| did not recover \| over \d+ s$`, rows[1], "consumers of the slave get none of the messages that are due")
 	require.Regexp(t, `^[0-2] / \d+ s \| [0-2] s / until repair \| [0-2] s / until repair \| [0-2] s / did not recover \| [0-2] / over \d+ s$`,
 		rows[2], "nobody can read a queue without its node, and the publish that the power loss has blocked ends in the drain")
 	require.Regexp(t, `^\d+ / 3\d s$`, m.Tables[0].Entries[0][2].Text, "all wait for the election, and one for its request timeout")
@@ -159,7 +158,7 @@ cases:
 
 func TestBothFiguresOfAnOutage(t *testing.T) {
 	lasting := func(all, last int64) impact.Downtime { // in tenths of a second
-		return impact.Downtime{Stopped: result.Ratio(all, 10), Longest: result.Extent{Length: result.Ratio(last, 10)}}
+		return impact.Downtime{Stopped: result.Ratio(all, 10), Total: result.Ratio(last, 10)}
 	}
 	open, stuck := lasting(50, 250), lasting(200, 600)
 	open.StoppedAtEnd, open.Longest.Open, stuck.StoppedAtEnd, stuck.Writes = true, true, true, impact.Some
@@ -245,12 +244,6 @@ func TestAShortChineseLabelIsNotBroken(t *testing.T) {
 func TestATopRateHasOneDigitOrIs15(t *testing.T) {
 	for rate, want := range map[int64]int64{7: 7, 124: 100, 131: 150, 179: 150, 180: 200, 245_000: 200_000, 96_000: 100_000} {
 		require.Equal(t, result.Int(want), roundTopRate(result.Int(rate)), rate)
-	}
-}
-
-func TestTheRulesOfOfflinePartitionsExist(t *testing.T) {
-	for _, id := range impact.OfflineRules {
-		require.NotNil(t, blocker.Lookup(id), id)
 	}
 }
 

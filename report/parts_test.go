@@ -40,7 +40,7 @@ func systemWith(name string, outages ...int64) *system {
 	y := &system{name: name}
 	for i, o := range outages {
 		y.runs = append(y.runs, &result.Result{System: name, Seed: uint64(i), Verdict: result.Pass,
-			Metrics: result.Metrics{"write_outage": ms(o)}})
+			Metrics: result.Metrics{"write_downtime": ms(o)}})
 	}
 	return y
 }

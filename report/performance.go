@@ -14,7 +14,8 @@ func (t *table) performanceMeasures() []measure {
 		t.names(),
 		t.measure(t.say(labelAcked), true, func(y *system) cell { return t.metricCell("acked", y.stat("acked")) }),
 		t.measure(t.say(labelAvailability), true, func(y *system) cell {
-			return t.pairCell(y.stat("write_served"), y.stat("read_served"), func(n result.Number) string { return percent(n, 1) + "%" })
+			writes, reads := y.over(availabilityOf(result.WriteSide)), y.over(availabilityOf(result.ReadSide))
+			return t.pairCell(writes, reads, func(n result.Number) string { return percent(n, 1) + "%" })
 		}),
 		t.measure(t.say(labelGap), true, func(y *system) cell {
 			return t.pairCell(y.stat("write_outage"), y.stat("read_outage"), span)

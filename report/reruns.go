@@ -53,17 +53,18 @@ func (t *table) composeReruns(r *result.Result) *rerunTable {
 	}
 	reruns.Titles = append(reruns.Titles, t.say(labelWrites), t.say(labelReads))
 
+	showsLag := slices.ContainsFunc(r.WithOtherSeeds(), hasNotableLag)
 	add := func(change string, worst result.WorstSeed, below []string) {
 		cells := []string{change}
 		for _, c := range columns {
 			cells = append(cells, i18n.Number(worst.Harms[c.Key()].Whole()))
 		}
 		worst.Reads.Unrecovered = worst.Reads.Unrecovered || (worst.Reads.Stopped.Open && worst.Writes.Unrecovered) // as the heading says
-		reads := t.wordService(worst.Reads)
+		reads := t.wordService(worst.Reads, showsLag)
 		if _, isMeasured := impact.MeasureService(r, result.ReadSide); !isMeasured && worst.Reads == (result.Service{}) { // no consumer ran
 			reads = "-"
 		}
-		reruns.Rows = append(reruns.Rows, rerunRow{append(cells, t.wordService(worst.Writes), reads), below})
+		reruns.Rows = append(reruns.Rows, rerunRow{append(cells, t.wordService(worst.Writes, false), reads), below})
 	}
 	if hasWorstSeeds(list[0]) {
 		add(t.say("nothing changes"), list[0].Without, nil)
@@ -117,25 +118,28 @@ func chooseHarmColumns(r *result.Result, list []result.Advice) (columns []harmCo
 	return columns
 }
 
-// wordService has the total downtime, and below it each milder kind that lasted longer, as the report's first table has them.
-func (t *table) wordService(s result.Service) string {
-	if s.Unrecovered && s.Down.Length == 0 { // only a test message has failed
-		return unbroken(t.say(labelUnrecovered))
+// wordService has the downtime, and below it the availability and the lag, as the report's first table has them.
+func (t *table) wordService(s result.Service, showsLag bool) string {
+	var lines []string
+	down := result.Extent{Length: max(s.Down.Length, s.Stopped.Length), Open: s.Down.Open || s.Stopped.Open} // before 0.9.0, the stop could be longer
+	if down.Length > 0 || !s.Unrecovered {                                                                   // otherwise only a test message has failed
+		lines = append(lines, wordExtent(down))
+	}
+	if s.Unrecovered {
+		lines = append(lines, unbroken(t.say(labelUnrecovered)))
 	}
 
-	lines := []string{wordExtent(s.Stopped)}
-	isEndless := s.Stopped.Open && s.Unrecovered
-	if isEndless {
-		lines[0] = unbroken(t.say("until end"))
+	lines = append(lines, t.wordAvailability(statOf([]result.Number{s.Availability()}))...)
+	if showsLag {
+		lines = append(lines, t.wordLag(statOf([]result.Number{s.PeakLag}))...)
 	}
-	longest := s.Stopped.Length
-	for _, k := range incidentKinds {
-		if e := k.of(s); impact.Exceeds(e.Length, longest) {
-			lines, longest = append(lines, unbroken(t.say(k.inCell, wordExtent(e)))), e.Length
-		}
+
+	// Rows from before 0.9.0 have these lengths instead.
+	if impact.Exceeds(s.Slow.Length, down.Length) {
+		lines = append(lines, unbroken(t.say(labelDegraded, wordExtent(s.Slow))))
 	}
-	if s.Unrecovered && !isEndless {
-		lines = append(lines, unbroken(t.say(labelUnrecovered)))
+	if impact.Exceeds(s.Behind.Length, down.Length) {
+		lines = append(lines, unbroken(t.say(labelLagging, wordExtent(s.Behind))))
 	}
 	return strings.Join(lines, "\n")
 }

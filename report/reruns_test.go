@@ -10,8 +10,8 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-func down(total, partial int64) result.Service {
-	return result.Service{Stopped: result.Extent{Length: result.Int(total)}, Down: result.Extent{Length: result.Int(partial)}}
+func down(seconds, availability int64) result.Service {
+	return result.Service{Down: result.Extent{Length: result.Int(seconds)}, Unavailable: result.Int(100 - availability)}
 }
 
 func harmed(key string, n int64) result.WorstSeed {
@@ -30,13 +30,13 @@ func withRerun(a result.Advice) *result.Result {
 }
 
 func TestTheTableOfReruns(t *testing.T) {
-	outage, forEver := result.WorstSeed{Writes: down(50, 50)}, result.WorstSeed{Writes: down(50, 50)}
-	forEver.Writes.Stopped.Open, forEver.Writes.Unrecovered = true, true
+	outage, forEver := result.WorstSeed{Writes: down(50, 100)}, result.WorstSeed{Writes: down(50, 100)}
+	forEver.Writes.Down.Open, forEver.Writes.Unrecovered = true, true
 	for want, a := range map[string]result.Advice{
-		"what if (worst of 3 seeds) lost failed writes reads nothing changes 0 0 50 s 0 s x=1 0 0 9.0 s 0 s partial 25 s Details": {
-			For: "write_downtime", Seeds: []uint64{1, 2, 3}, Without: outage, With: result.WorstSeed{Writes: down(9, 25)},
+		"what if (worst of 3 seeds) lost failed writes reads nothing changes 0 0 50 s 0 s x=1 0 0 25 s 0 s 75% available Details": {
+			For: "write_downtime", Seeds: []uint64{1, 2, 3}, Without: outage, With: result.WorstSeed{Writes: down(25, 75)},
 		},
-		"what if (seed 4) lost failed writes reads nothing changes 0 0 until end 0 s x=1 0 0 50 s": {
+		"what if (seed 4) lost failed writes reads nothing changes 0 0 50+ s 0 s did not recover x=1 0 0 50 s": {
 			For: "write_downtime", Seeds: []uint64{4}, Without: forEver, With: outage,
 		},
 		"nothing changes 0 0 did not recover 0 s x=1 0 0 0 s 0 s": {
@@ -53,6 +53,10 @@ func TestTheTableOfReruns(t *testing.T) {
 		"x=1 7 0 0 s 0 s Not recommended: it brings a new or larger loss.": {Without: outage, With: harmed("skipped", 7)},
 		"x=1 0 0 50 s 0 s These recommended settings do not help here.":    {Without: outage, With: outage, TradeOff: result.Text{En: "it is slower"}},
 
+		// A row from before 0.9.0 has no availability.
+		"nothing changes 0 0 2.0 s 0 s degraded 40 s x=1": {
+			For: "write_degraded", Without: result.WorstSeed{Writes: result.Service{Stopped: result.Extent{Length: 2 * second}, Slow: result.Extent{Length: 40 * second}}},
+		},
 		// An early release recorded only one metric.
 		"what if lost failed writes reads x=1 (write_downtime: 50.0 s → 7": {For: "write_downtime", Before: result.Int(50), Worst: result.Int(7)},
 	} {
@@ -60,16 +64,25 @@ func TestTheTableOfReruns(t *testing.T) {
 	}
 }
 
+func TestRerunsShowTheLagThatTheTableShows(t *testing.T) {
+	lag := func(n int64) result.WorstSeed { return result.WorstSeed{Reads: result.Service{PeakLag: result.Int(n)}} }
+	r := withRerun(result.Advice{For: "peak_lag", Without: lag(2027), With: lag(12)})
+	require.NotContains(t, screenOf(t, r), "peak lag")
+
+	r.Incidents = append(r.Incidents, result.Incident{Side: result.ReadSide, Kind: result.Lagging, To: result.Int(80)})
+	require.Contains(t, screenOf(t, r), "nothing changes 0 0 0 s 0 s peak lag 2,027 x=1 0 0 0 s 0 s peak lag 12")
+}
+
 func TestWideFiguresDoNotBreakTheTitle(t *testing.T) {
 	without := harmed("duplicates", 90)
-	without.Writes, without.Reads = down(9, 25), down(9, 25)
+	without.Writes, without.Reads = down(25, 75), down(25, 75)
 	r := withRerun(result.Advice{For: "duplicates", Seeds: []uint64{1, 2, 3}, Without: without})
 	require.Contains(t, screenOf(t, r), "what if (worst of 3 seeds) lost failed duplicated writes reads")
 }
 
 func TestReadsWithoutAConsumerHaveNoFigure(t *testing.T) {
 	r := withRerun(result.Advice{For: "lost", Without: harmed("lost", 9)})
-	delete(r.Metrics, "deliveries_stopped")
+	delete(r.Metrics, "read_downtime")
 	require.Contains(t, screenOf(t, r), "nothing changes 9 0 0 s - x=1 0 0 0 s -")
 }
 

@@ -10,7 +10,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// The table of results has, for each system, the stops of each side, the harm to messages, and the throughput.
+// The table of results has, for each system, the downtime of each side, the harm to messages, and the throughput.
 
 // measure is a column with the cells of all rows.
 type measure struct {
@@ -90,13 +90,16 @@ func (t *table) results() {
 	}
 }
 
-// inOneLine lists the cells of a column that are not zero.
+// inOneLine lists the cells of a column that are not zero; "" if there are none.
 func (t *table) inOneLine(rows []row, m measure) string {
 	var items []string
 	for i, c := range m.cells {
 		if figure, _, _ := strings.Cut(c.text, glue); figure != "0" && figure != "-" && !rows[i].medians {
 			items = append(items, unbroken(rows[i].name+" "+c.text))
 		}
+	}
+	if len(items) == 0 {
+		return ""
 	}
 	return t.say(colon, t.oneLine(m.Title), t.join(semicolon, items...))
 }
@@ -146,7 +149,7 @@ func (t *table) names() measure {
 	return m
 }
 
-// measures are the columns of the results: the stops, the harms that are notable on some seed, the throughput, and the
+// measures are the columns of the results: the downtime, the harms that are notable on some seed, the throughput, and the
 // metrics that the scenario's expectations are about.
 func (t *table) measures(rows []row) []measure {
 	all := []measure{{column: column{Title: t.say(labelSystem)}, fixed: true}}
@@ -171,8 +174,8 @@ func (t *table) measures(rows []row) []measure {
 		}
 		all = append(all, m)
 	}
-	add(t.say(labelWritesStopped), measureStops(result.WriteSide), func(y row) cell { return t.stopCell(y, result.WriteSide) })
-	add(t.say(labelDeliveriesStopped), measureStops(result.ReadSide), func(y row) cell { return t.stopCell(y, result.ReadSide) })
+	add(t.say(labelWriteDowntime), measureStops(rows, result.WriteSide), func(y row) cell { return t.serviceCell(y, result.WriteSide) })
+	add(t.say(labelReadDowntime), measureStops(rows, result.ReadSide), func(y row) cell { return t.serviceCell(y, result.ReadSide) })
 	for i := range harmColumns {
 		c := &harmColumns[i]
 		if fixed := c.Harm == result.HarmLost || c.Harm == result.HarmFailed; fixed || t.hasColumn(c) {
@@ -251,12 +254,10 @@ func spread(lo, hi, both string) string {
 	return "\n" + both
 }
 
-// covered are the metrics that the table shows in other words, or whose zero is the normal case.
-var covered = strings.Fields(`lost problems violations corrupted phantom skipped stranded duplicates reordered waiting failover
-	write_outage read_outage write_outage_partial read_outage_partial write_unavailable read_unavailable write_served
-	read_served write_downtime read_downtime write_degraded read_degraded read_lagging failed_sends weak_acks given_up
-	rejected acked attempted unknown send_status not_attempted throughput kept_throughput read_idle
-	writes_stopped deliveries_stopped writes_resumed deliveries_resumed delivery_downtime`)
+// covered are the metrics that the report shows in other words, or whose zero is the normal case.
+var covered = strings.Fields(`lost problems violations corrupted phantom skipped stranded duplicates reordered waiting
+	write_downtime read_downtime write_availability read_availability write_outage read_outage writes_stopped reads_stopped
+	failed_sends weak_acks given_up rejected acked attempted unknown send_status not_attempted throughput kept_throughput`)
 
 // maxAsked is how many metrics of expectations get a column.
 const maxAsked = 2
@@ -270,7 +271,8 @@ func (s *section) asked() (names []string) {
 	for _, name := range s.expected {
 		occurs := slices.ContainsFunc(s.systems, func(y *system) bool { return y.stat(name).max != 0 })
 		inOtherTable := slices.Contains(s.throughputMetrics(), name)
-		if occurs && !inOtherTable && len(names) < maxAsked && !slices.Contains(covered, name) {
+		_, isGone := result.FindSuccessor(name)
+		if occurs && !inOtherTable && !isGone && len(names) < maxAsked && !slices.Contains(covered, name) {
 			names = append(names, name)
 		}
 	}

@@ -11,34 +11,25 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-func TestTheCellOfAStop(t *testing.T) {
-	incident := func(kind result.IncidentKind, length, messages int64) result.Incident {
-		return result.Incident{Side: result.WriteSide, Kind: kind, To: result.Int(length), Messages: messages, Partitions: []string{"t-0"}, PartitionsOf: 3}
-	}
-	for _, c := range []struct {
-		want      string
-		stopped   int64
-		open      bool
-		incidents []result.Incident
-	}{
-		{want: "0 s"},
-		{want: "35+ s", stopped: 35, open: true},
-		{want: "21.0 s", stopped: 20, incidents: []result.Incident{incident(result.Down, 21, 100)}},
-		{want: "9.0 s\npartial 30.0 s", stopped: 9, incidents: []result.Incident{incident(result.Down, 30, 100)}},
-		{want: "partial 55.0 s", incidents: []result.Incident{incident(result.Down, 55, 100)}},
-		{want: "0 s", incidents: []result.Incident{incident(result.Down, 40, 5)}},
-		{want: "2.0 s\nslow 40.0 s", stopped: 2, incidents: []result.Incident{incident(result.Degraded, 40, 100)}},
-		{want: "40.0 s", stopped: 40, incidents: []result.Incident{incident(result.Degraded, 41, 100)}},
+func TestTheCellOfASide(t *testing.T) {
+	lagging := []result.Incident{{Side: result.ReadSide, Kind: result.Lagging, To: result.Int(40)}}
+	for want, c := range map[string]result.Result{
+		"0 s":                   {Metrics: result.Metrics{"read_downtime": 0, "read_availability": result.Int(100)}},
+		"-":                     {Metrics: result.Metrics{"write_downtime": 0}},
+		"0 s\n34% available":    {Metrics: result.Metrics{"read_downtime": 0, "read_availability": result.Int(34)}},
+		"0 s\n99.99% available": {Metrics: result.Metrics{"read_downtime": 0, "read_availability": result.Int(100) - 1}},
+		"0 s\npeak lag 2,027":   {Metrics: result.Metrics{"read_downtime": 0, "peak_lag": result.Int(2027)}, Incidents: lagging},
+		"38.0 s":                {Metrics: result.Metrics{"read_downtime": result.Int(38), "read_outage": result.Int(10), "peak_lag": result.Int(500)}},
+		"35+ s":                 {Metrics: result.Metrics{"read_downtime": result.Int(35)}, Outages: []result.Outage{{Kind: "read", Open: true}}},
+		"did not recover":       {Metrics: result.Metrics{"read_downtime": 0}, Incidents: []result.Incident{{Side: result.ReadSide, Kind: result.Down, Open: true}}},
+		"30.0 s\n80% available": {Metrics: result.Metrics{ // before 0.9.0
+			"write_served": 0, "read_served": result.Int(80), "read_availability": result.Int(100),
+			"delivery_downtime": result.Int(30), "deliveries_stopped": result.Int(9), "deliveries_resumed": result.Int(1),
+		}},
 	} {
-		r := draw{}.result(1)
-		r.Incidents = c.incidents
-		r.Metrics["writes_stopped"] = result.Int(c.stopped)
-		if c.open {
-			r.Metrics["writes_resumed"] = 0
-		}
 		tab := &table{language: "en", st: newStyle(Options{}), s: &section{}}
-		y := row{system: &system{runs: []*result.Result{r}, everySeed: []*result.Result{r}}}
-		require.Equal(t, c.want, released(tab.stopCell(y, result.WriteSide).text))
+		y := row{system: &system{runs: []*result.Result{&c}, everySeed: []*result.Result{&c}}}
+		require.Equal(t, want, released(tab.serviceCell(y, result.ReadSide).text))
 	}
 }
 

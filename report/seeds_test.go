@@ -18,8 +18,8 @@ func (d draw) result(seed uint64) *result.Result {
 		Scenario: "s", System: "rocketmq", Model: "rocketmq", Seed: seed, Verdict: result.Pass, Ledger: &result.Ledger{},
 		Window: [2]result.Number{0, result.Int(90)}, Config: result.Config{Set: map[string]string{"version": "5.3.3"}},
 		Metrics: result.Metrics{
-			"attempted": result.Int(9000), "lost": result.Int(d.lost), "writes_resumed": result.Int(1), "deliveries_resumed": result.Int(1),
-			"writes_stopped": result.Int(d.writes), "deliveries_stopped": result.Int(d.reads),
+			"attempted": result.Int(9000), "lost": result.Int(d.lost), "write_downtime": result.Int(d.writes), "read_downtime": result.Int(d.reads),
+			"write_outage": result.Int(d.writes), "read_outage": result.Int(d.reads), "writes_stopped": result.Int(d.writes), "reads_stopped": result.Int(d.reads),
 		},
 	}
 	for i, length := range []int64{d.writes, d.reads} {

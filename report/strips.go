@@ -60,7 +60,7 @@ func (t *table) drawStrips(rows []row, length int) []measure {
 		r := shownRun(y.system)
 		for _, side := range sides {
 			var strip cell
-			if r != nil && r.Series != nil && !y.medians && y.figure(duration{side, stopOf}.figure).n > 0 {
+			if r != nil && r.Series != nil && !y.medians && y.figure(downtimeOf(side)).n > 0 {
 				cells := max(1, int(int64(length)*int64(r.Window[1])/int64(end)))
 				strip.text = curveOf([]*result.Result{r}, side, cells).draw(t.st, full*countCopies(r, side))
 			}

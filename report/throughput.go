@@ -35,15 +35,30 @@ func isBenchmark(r *result.Result) bool {
 	case r.Limit != nil && (r.Limit.Kind != result.Thread || len(r.Faults) == 0): // a fault that slows a disk or a CPU down holds a thread at any rate
 		return true
 	case len(r.Faults)+len(r.Operations) > 0:
-		return fallsBehind(r, r.Phases["steady"])
+		return fallsBehind(r, r.Phases["steady"], findSteadyEnd(r))
 	}
-	return r.Metrics["write_downtime"]+r.Metrics["rejected"] == 0 && fallsBehind(r, r.Metrics)
+	return r.Metrics["write_downtime"]+r.Metrics["rejected"] == 0 && fallsBehind(r, r.Metrics, r.Window[1])
 }
 
-// fallsBehind reports whether writes could not keep up with the load in a period of a run. A phase also has the first instants
-// of an incident that the next fault causes, so writes must have been degraded for longer than the SLO.
-func fallsBehind(r *result.Result, m result.Metrics) bool {
-	return r.Ledger != nil && m["write_degraded"] > r.Ledger.SLO && m["throughput"] < m["offered_rate"].Share(result.Int(95))
+// findSteadyEnd returns when the first fault or operation began.
+func findSteadyEnd(r *result.Result) result.Number {
+	end := r.Window[1]
+	for _, f := range r.Faults {
+		end = slices.MinFunc([]result.Number{end, f.From}, result.Number.Cmp)
+	}
+	for _, o := range r.Operations {
+		end = slices.MinFunc([]result.Number{end, o.At}, result.Number.Cmp)
+	}
+	return end
+}
+
+// fallsBehind reports whether writes could not keep up with the load in a period of a run, given its metrics and its end. A phase also
+// has the first instants of an incident that the next fault causes, so writes must have been degraded for longer than the SLO.
+func fallsBehind(r *result.Result, m result.Metrics, end result.Number) bool {
+	isSlow := func(in result.Incident) bool {
+		return in.Side == result.WriteSide && in.Kind == result.Degraded && min(in.To, end)-in.From > r.Ledger.SLO
+	}
+	return r.Ledger != nil && slices.ContainsFunc(r.Incidents, isSlow) && m["throughput"] < m["offered_rate"].Share(result.Int(95))
 }
 
 func (s *section) isBenchmark() bool {

@@ -17,8 +17,7 @@ var trackerFormat = format{
 
 // trackerMetrics are numbers of which less is better: that tool alerts on the ratio of two values.
 var trackerMetrics = []string{
-	"write_unavailable", "read_unavailable", "failover", "lost", "duplicates", "violations", "p99", "amplification",
-	"write_downtime", "read_downtime", "failed_sends",
+	"write_downtime", "read_downtime", "write_outage", "read_outage", "peak_lag", "lost", "duplicates", "failed_sends", "violations", "p99", "amplification",
 }
 
 type trackerEntry struct {
@@ -35,7 +34,7 @@ func tracker(w io.Writer, f *result.File, _ Options) error {
 		for _, y := range s.systems {
 			for _, name := range trackerMetrics {
 				v := y.statOfEverySeed(name)
-				if v.n == 0 || !trackable(name, v.median, y.statOfEverySeed("write_downtime").median) {
+				if v.n == 0 || v.median.IsNever() {
 					continue
 				}
 				e := trackerEntry{Name: s.Name + " / " + y.name + " / " + name, Unit: "count", Value: v.median, Extra: y.listSeeds()}
@@ -76,10 +75,4 @@ func throughputEntries(s *section, y *system) []trackerEntry {
 		entries = append(entries, trackerEntry{Name: prefix + "p50", Unit: "s", Value: p50, Extra: extra})
 	}
 	return entries
-}
-
-// trackable reports whether a value may be recorded over time. The metric failover times only outages of all partitions,
-// so its 0 would mislead while writes are down.
-func trackable(metric string, value, writeDowntime result.Number) bool {
-	return !value.IsNever() && (metric != "failover" || value != 0 || writeDowntime <= 0)
 }

@@ -1,12 +1,14 @@
 package report
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -37,31 +39,31 @@ func TestABlockTellsTheWaitsInOrderOfTime(t *testing.T) {
 	open.Open, ofOne.Clients, ofOne.ClientsOf = true, []string{"producer-0"}, 2
 
 	for want, incidents := range map[string][]result.Incident{
-		"writes were partly down for 30 s 0–30 s No writes: election. 30–42 s No reads: stale route.": {
+		"0–30 s No writes: election. 30–42 s No reads: stale route.": {
 			reads(30, 12, "stale route"), writes(0, 30, "election"),
 		},
-		"writes were partly down for 9.0 s; reads were partly down for 40 s 0–9 s No writes: election. 9–49 s No reads: stale route.": {
+		"0–9 s No writes: election. 9–49 s No reads: stale route.": {
 			reads(9, 40, "stale route"), writes(0, 9, "election"),
 		},
-		"writes were partly down for 30 s 0–31 s Election.":                                             {writes(0, 30, "election"), reads(0, 31, "election")},
-		"writes were partly down for 30 s 0–30 s No writes: election. 30–50 s Slow reads: catching up.": {writes(0, 30, "election"), catchingUp},
-		"writes were partly down for 30 s 0–30 s No writes (on 1 of 2 queues): election.":               {outage(result.WriteSide, 0, 30, "election", "a")},
-		"writes were partly down for 30 s 0–30 s No writes (for 1 of 2 producers): stuck.":              {ofOne},
-		"writes did not fully recover from 10 s No majority.":                                           {open},
-		"writes were degraded for 35 s 0–35 s Slow writes: packet loss.":                                {slow(writes(0, 35, "packet loss"))},
-		"writes were partly down for 6.0 s; writes were degraded for 61 s 0–61 s Slow writes: no slave. 61–67 s No writes: busy.": {
+		"0–31 s Election.": {writes(0, 30, "election"), reads(0, 31, "election")},
+		"0–30 s No writes: election. 30–50 s Slow reads: catching up.": {writes(0, 30, "election"), catchingUp},
+		"0–30 s No writes (on 1 of 2 queues): election.":               {outage(result.WriteSide, 0, 30, "election", "a")},
+		"0–30 s No writes (for 1 of 2 producers): stuck.":              {ofOne},
+		"from 10 s No majority.":                                       {open},
+		"0–35 s Slow writes: packet loss.":                             {slow(writes(0, 35, "packet loss"))},
+		"0–61 s Slow writes: no slave. 61–67 s No writes: busy.": {
 			slow(writes(0, 61, "no slave")), writes(61, 6, "busy"),
 		},
-		"writes were partly down for 9.0 s 0–7 s Restart; 2 more times, for 17 s in all.": {
+		"0–7 s Restart; 2 more times, for 17 s in all.": {
 			writes(0, 7, "restart"), writes(20, 9, "restart"), writes(40, 8, "restart"),
 		},
-		"writes were partly down for 10 s 0–10 s A. 10–20 s B. 20–30 s C. 30–40 s D. 2 more waits took 16 s in all; see --timeline.": {
+		"0–10 s A. 10–20 s B. 20–30 s C. 30–40 s D. 2 more waits took 16 s in all; see --timeline.": {
 			writes(0, 10, "a"), writes(10, 10, "b"), writes(20, 10, "c"), writes(30, 10, "d"), writes(40, 8, "e"), writes(48, 8, "f"),
 		},
 	} {
 		r := draw{}.result(1)
 		r.Incidents = incidents
-		require.Contains(t, screenOf(t, r), "rocketmq: no message was lost; "+want+" Details")
+		require.Regexp(t, `rocketmq: no message was lost; [a-z; ]+ `+regexp.QuoteMeta(want)+" Details", screenOf(t, r))
 	}
 }
 
@@ -76,7 +78,7 @@ func TestAWaitThatNothingGotThroughConcernsAllClients(t *testing.T) {
 	clear(r.Series.Acked[10:30])
 	require.Contains(t, screenOf(t, r), "No writes: election", "the other queue only had no message waiting")
 
-	r.Series.Delivered, r.Metrics["deliveries_stopped"] = r.Series.Acked, result.Int(20)
+	r.Series.Delivered, r.Metrics["read_downtime"] = r.Series.Acked, result.Int(20)
 	require.Contains(t, screenOf(t, r), "No service: election", "the table says that reads stopped too")
 }
 
@@ -102,10 +104,33 @@ func TestABlockTellsTheChosenSeed(t *testing.T) {
 	}
 }
 
-func TestTheHeadingHasTheStopBesideALongerDowntime(t *testing.T) {
-	r := draw{writes: 9}.result(1)
-	r.Incidents = []result.Incident{outage(result.WriteSide, 0, 30, "election", "a")}
-	require.Contains(t, screenOf(t, r), "rocketmq: no message was lost; writes were down for 9.0 s, and partly for 30 s 0–30 s")
+func TestTheHeadingHasTheFiguresOfTheTable(t *testing.T) {
+	hit := func(from, length, share int64) result.Outage {
+		return result.Outage{Kind: "write", From: result.Int(from), To: result.Int(from + length), Share: result.Int(share)}
+	}
+	open, lagging := outage(result.WriteSide, 10, 80, "no majority", "a"), outage(result.ReadSide, 0, 80, "busy", "a")
+	open.Open, lagging.Kind = true, result.Lagging
+
+	for want, c := range map[string]result.Result{
+		"writes were down for 38 s in 2 outages":                   {Outages: []result.Outage{hit(0, 10, 100), hit(20, 28, 99)}},
+		"writes were down for 78 s (1% of the load)":               {Outages: []result.Outage{hit(0, 78, 1)}},
+		"writes were down for 40 s in 2 outages (40% of the load)": {Outages: []result.Outage{hit(0, 10, 100), hit(20, 30, 20)}},
+		"writes were down for at least 80 s (50% of the load), and did not fully recover": {
+			Outages: []result.Outage{hit(10, 80, 50)}, Incidents: []result.Incident{open},
+		},
+		"writes were down for 3.0 s; writes were degraded (34% available)": {
+			Outages: []result.Outage{hit(61, 3, 100)}, Incidents: []result.Incident{slow(outage(result.WriteSide, 0, 61, "no slave", "a"))},
+		},
+		"reads lagged (peak lag 2,027)": {Incidents: []result.Incident{lagging}},
+	} {
+		r := draw{}.result(1)
+		r.Outages, r.Incidents = c.Outages, c.Incidents
+		r.Metrics["write_availability"], r.Metrics["peak_lag"] = result.Int(34), result.Int(2027)
+		for _, o := range c.Outages {
+			r.Metrics["write_downtime"] += o.To - o.From
+		}
+		require.Equal(t, "no message was lost; "+want, released(summary.Compose(summary.System{Chosen: r, Runs: []*result.Result{r, r}}).Heading.En))
+	}
 }
 
 func TestAnOutageThatDoesNotEndOnAnotherSeedGetsOneLine(t *testing.T) {
@@ -152,7 +177,7 @@ streams: [{name: t, backlog: {messages: 2000}, producers: [{rate: 20}], consumer
 systems: {rocketmq: {version: "4.9", slaves: 1}}
 faults: [{at: 10s, duration: 30s, action: partition, between: [producers, primary]}]`)
 	for _, format := range []string{"table", "markdown"} {
-		require.Regexp(t, `0 +40 s.*\n(.*\n)?.*writes.* \x60?█+.?·{10,}.*\n.*reads.* \x60?[▆▇█]{20}`, string(render(t, format, f, Options{})), format)
+		require.Regexp(t, `0 +40 s.*\n(.*\n)?.*writes.* \x60?█+.?·{10,}.*\n(.*available\n)?.*reads.* \x60?[▆▇█]{20}`, string(render(t, format, f, Options{})), format)
 	}
 	require.Regexp(t, `(?s)</table>\s*</div>\s*<div class="card bars">.*class="band".*class="gap[^"]* down".*<div class="brief"`,
 		string(render(t, "html", f, Options{})))

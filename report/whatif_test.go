@@ -31,7 +31,7 @@ func seedsWith(values []int64, isOpen bool) *result.File {
 	for i, n := range values {
 		r := &result.Result{
 			Scenario: "s", System: "kafka", Seed: uint64(i + 1), Verdict: result.Pass, Ledger: &result.Ledger{},
-			Metrics:   result.Metrics{"lost": result.Int(n), "writes_stopped": result.Int(n), "writes_resumed": result.Int(1)},
+			Metrics:   result.Metrics{"lost": result.Int(n), "write_downtime": result.Int(n)},
 			Harms:     []result.Harm{{Kind: result.HarmLost, Count: n}},
 			Incidents: []result.Incident{{Side: result.WriteSide, Kind: result.Down, To: result.Int(n), Open: isOpen}},
 		}

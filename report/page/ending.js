@@ -8,7 +8,7 @@ import {settingName} from './deeds.js';
 /** @import {Run} from './run.js' */
 
 /** @type {(run: Run) => number[]} Ranks what clients suffered: loss, then downtime, then anything else. */
-const severityOf = run => [run.harms.totals.lost || 0, run.service(Infinity).longest, run.incidents.length + (run.result.harms?.length || 0)];
+const severityOf = run => [run.harms.totals.lost || 0, run.service(Infinity).downtime, run.incidents.length + (run.result.harms?.length || 0)];
 
 /**
  * Asks the engine for a mitigation of the worst run. The engine verifies it by running it.

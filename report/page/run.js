@@ -59,22 +59,18 @@ function sums(values) {
 }
 
 /**
- * Returns the downtime that the report shows: the ledger's incidents or, if writes had none, their pauses below the SLO.
+ * Returns the outages as incidents have them, because those also say whether all partitions and clients were hit.
  * A live run has no ledger yet and keeps its own list.
  * @param {any} result
  * @returns {any[]} objects in the shape of result.outages
  */
 function outagesOf(result) {
-  const gaps = result.outages || [];
-  if (!result.ledger) return gaps;
-  const incidents = result.incidents || [];
-  if (!incidents.some(i => i.side === 'write')) return gaps.filter(o => o.scope === 'full' && o.fault && o.to - o.from < result.ledger.slo);
-  return incidents
+  if (!result.ledger) return result.outages || [];
+  return (result.incidents || [])
     .filter(i => i.kind === 'down')
     .flatMap(i => {
       const partial = i.partitions.length < i.partitions_of || (i.side === 'write' && (i.clients || []).length < i.clients_of);
-      const budget = (i.reasons || []).map(r => ({from: r.from, to: r.to, kind: r.blocker, text: r.text}));
-      return (i.occurrences || [[i.from, i.to]]).map(([from, to]) => ({kind: i.side, scope: partial ? 'partial' : 'full', from, to, budget}));
+      return (i.occurrences || [[i.from, i.to]]).map(([from, to]) => ({kind: i.side, scope: partial ? 'partial' : 'full', from, to}));
     });
 }
 
@@ -347,26 +343,26 @@ export class Run {
   /**
    * Says whether producers can write.
    * @param {number} t
-   * @returns {{now: any, part: any, longest: number, refused: boolean}} the current full and partial outage, the longest
+   * @returns {{now: any, part: any, downtime: number, refused: boolean}} the current full and partial outage, the
    *   downtime so far (at the end, the figure of the report), and whether sends fail rather than wait
    */
   service(t) {
     let now = null;
     let part = null;
-    let longest = 0;
+    let downtime = 0;
     for (const o of this.outages) {
       if (o.kind !== 'write' || t < o.from) continue;
       const to = o.to ?? this.end;
-      if (o.scope === 'full' || !this.live) longest = Math.max(longest, (t >= this.end ? to : Math.min(t, to)) - o.from);
+      if (o.scope === 'full' || !this.live) downtime += (t >= this.end ? to : Math.min(t, to)) - o.from;
       if (t >= to || to - o.from <= 0.25) continue;
       if (o.scope === 'full') now = o;
       else part = o;
     }
-    if (t >= this.end && !this.live) longest = this.downtime.writes;
+    if (t >= this.end && !this.live) downtime = this.downtime.writes;
     const from = Math.max(now?.from ?? t, t - 1.5);
     const total = (/** @type {string} */ series, /** @type {number} */ at) => this.sums[series][Math.min(this.sums[series].length - 1, this.stepAt(at))];
     const recent = (/** @type {string} */ series) => total(series, t) - total(series, from);
-    return {now, part, longest, refused: !!now && recent('rejected') + recent('unknown') > 0.3 * recent('due')};
+    return {now, part, downtime, refused: !!now && recent('rejected') + recent('unknown') > 0.3 * recent('due')};
   }
 
   /** @type {(side: string, t: number) => any} Returns the current incident of producers or consumers. */

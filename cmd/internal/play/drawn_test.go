@@ -7,6 +7,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/study"
 	"github.com/mqsim/mqsim/internal/study/course"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
@@ -44,7 +45,7 @@ var diagramHas = map[string]func(*result.Result) bool{
 	"rebalance": func(r *result.Result) bool {
 		return hasAssignment(r, func(s result.PictureSpan) bool { return s.From > r.Window[0] && s.From < r.Window[1] })
 	},
-	"lag": func(r *result.Result) bool { return r.Metrics["read_lagging"] > 0 },
+	"lag": func(r *result.Result) bool { return impact.FindLongest(r, result.ReadSide, result.Lagging) != nil },
 	"segments": func(r *result.Result) bool {
 		return slices.ContainsFunc(r.Picture.Replicas, func(x result.PictureReplica) bool { return len(x.Segments) > 1 })
 	},

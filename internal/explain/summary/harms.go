@@ -244,7 +244,8 @@ func (c *composer) tellSideEffects() {
 		}
 	}
 	reads := impact.MeasureSides(r).Reads
-	if impact.Count(r, result.HarmLost)+impact.Count(r, result.HarmSkipped) > 0 && reads >= 2*down.Total()+briefBreak {
+	hasMissing := impact.Count(r, result.HarmLost)+impact.Count(r, result.HarmSkipped) > 0
+	if r.Ledger != nil && hasMissing && reads >= 2*down.Total()+briefBreak {
 		length := wordLength(reads - down.Total())
 		c.addLine(r, result.BlockLine{What: i18n.Textf("a partition or queue delivered nothing for %s, because its messages were lost or skipped", length)})
 	}

@@ -28,7 +28,7 @@ func (c *composer) wordHeading() result.Text {
 		}
 	}
 
-	heading := i18n.Chain(semicolon, cmp.Or(i18n.Chain(semicolon, own, elsewhere), c.wordNoLoss()), c.wordDowntime(c.Chosen))
+	heading := i18n.Chain(semicolon, cmp.Or(i18n.Chain(semicolon, own, elsewhere), c.wordNoLoss()), wordDowntime(c.Chosen))
 	for _, kind := range []result.HarmKind{result.HarmWaiting, result.HarmWeak} {
 		if n := impact.Count(c.Chosen, kind); n > 0 {
 			heading = i18n.Chain(semicolon, heading, wordHarm(c.Chosen, kind, n))
@@ -75,16 +75,16 @@ func hasReleased(r *result.Result) bool {
 	})
 }
 
-// measureSide returns the table's figures for one run.
-func (c *composer) measureSide(r *result.Result, side result.Side) result.Service {
-	return impact.MeasureWorst([]*result.Result{r}, side)
+// measureDowntime returns that of the side which has more.
+func measureDowntime(r *result.Result) result.Number {
+	down := impact.MeasureSides(r)
+	return max(down.Writes, down.Reads)
 }
 
-func measureDowntime(s result.Service) result.Number { return max(s.Stopped.Length, s.Down.Length) }
-
 // wordDowntime says how writes and reads fared. Reads also stop when nothing is written, so they need no words unless they fared worse.
-func (c *composer) wordDowntime(r *result.Result) result.Text {
-	writes, reads := c.measureSide(r, result.WriteSide), c.measureSide(r, result.ReadSide)
+func wordDowntime(r *result.Result) result.Text {
+	writes, _ := impact.MeasureService(r, result.WriteSide)
+	reads, _ := impact.MeasureService(r, result.ReadSide)
 	objections := impact.Objections(r)
 	writesOpen := len(impact.Filter(objections, impact.WritesUnrecovered)) > 0
 	readsOpen := len(impact.Filter(objections, impact.ReadsUnrecovered)) > 0 || (writesOpen && reads.Stopped.Open && reads.Stopped.Length > 0)
@@ -92,22 +92,18 @@ func (c *composer) wordDowntime(r *result.Result) result.Text {
 		return i18n.Textf(unrecovered, i18n.T("writes and reads"))
 	}
 
-	down := max(measureDowntime(writes), measureDowntime(reads))
 	var slow result.Text
 	if !writesOpen && !readsOpen {
-		slow = i18n.Chain(comma, wordSlow(result.WriteSide, writes, down), wordSlow(result.ReadSide, reads, down))
-	}
-	if down < second && !slow.IsZero() {
-		return slow
+		slow = i18n.Chain(comma, wordSlow(r, result.WriteSide), wordSlow(r, result.ReadSide))
 	}
 
-	text := wordOutage(result.WriteSide, writes, writesOpen)
+	text := wordOutage(r, result.WriteSide, writesOpen)
 	if in := impact.FindOpen(r, result.WriteSide); in != nil && in.IsFinalSend() && isTotal(in) {
 		text = i18n.Textf(unrecovered, sideNames[result.WriteSide].Text())
 	}
-	isWorse := impact.Exceeds(measureDowntime(reads), measureDowntime(writes)) || impact.Exceeds(reads.Stopped.Length, writes.Stopped.Length)
+	isWorse := impact.Exceeds(reads.Down.Length, writes.Down.Length) || impact.Exceeds(reads.Stopped.Length, writes.Stopped.Length)
 	if readsOpen || isWorse {
-		text = i18n.Chain(semicolon, text, wordOutage(result.ReadSide, reads, readsOpen))
+		text = i18n.Chain(semicolon, text, wordOutage(r, result.ReadSide, readsOpen))
 	}
 	return cmp.Or(i18n.Chain(semicolon, text, slow), wordNoDowntime(r))
 }
@@ -129,35 +125,62 @@ func wordNoDowntime(r *result.Result) (text result.Text) {
 }
 
 // wordOutage is "writes were down for 30 s". It is zero if the side had no downtime.
-func wordOutage(side result.Side, s result.Service, isOpen bool) (text result.Text) {
+func wordOutage(r *result.Result, side result.Side, isOpen bool) (text result.Text) {
 	name := sideNames[side].Text()
-	isPartial := impact.Exceeds(s.Down.Length, s.Stopped.Length)
+	s, _ := impact.MeasureService(r, side)
+	length := wordOutages(s.Down, impact.ListOutages(r, side))
 	switch {
 	case isOpen && s.Stopped.Open && s.Stopped.Length > 0:
 		return i18n.Textf(unrecovered, name)
-	case isOpen && s.Stopped.Length >= second:
-		return i18n.Textf("%s were down for %s, and did not fully recover", name, wordExtent(s.Stopped))
+	case isOpen && s.Down.Length > 0:
+		return i18n.Textf("%s were down for %s, and did not fully recover", name, length)
 	case isOpen:
 		return i18n.Textf("%s did not fully recover", name)
-	case isPartial && s.Stopped.Length >= second:
-		return i18n.Textf("%s were down for %s, and partly for %s", name, wordExtent(s.Stopped), wordExtent(s.Down))
-	case isPartial:
-		return i18n.Textf("%s were partly down for %s", name, wordExtent(s.Down))
-	case s.Stopped.Length > 0:
-		return i18n.Textf("%s were down for %s", name, wordExtent(s.Stopped))
+	case s.Down.Length > 0:
+		return i18n.Textf("%s were down for %s", name, length)
+	}
+	return text
+}
+
+// wordOutages is "67 s in 4 outages (25% of the load)". The share is their mean over that time.
+func wordOutages(downtime result.Extent, outages []result.Outage) result.Text {
+	text := wordExtent(downtime)
+	if len(outages) > 1 {
+		text = i18n.Textf("%s in %d outages", text, len(outages))
+	}
+
+	var hit result.Number
+	for _, o := range outages {
+		hit += (o.To - o.From).Share(o.Share)
+	}
+	if isPartial := impact.Exceeds(downtime.Length, hit); isPartial && hit > 0 { // an outage of a backlog hits no load
+		share := result.Percent(int64(hit), int64(downtime.Length))
+		return i18n.Textf(brackets, text, i18n.Textf("%s of the load", FormatPercent(share)+"%"))
 	}
 	return text
 }
 
 // wordSlow tells slow service or lag that lasted over twice as long as the downtime. A shorter one is only its aftermath.
-func wordSlow(side result.Side, s result.Service, down result.Number) (text result.Text) {
+func wordSlow(r *result.Result, side result.Side) (text result.Text) {
+	name := sideNames[side].Text()
+	s, _ := impact.MeasureService(r, side)
+	slow, lag := impact.Figure{Side: side, Kind: result.Degraded}.Measure(r), impact.Figure{Side: side, Kind: result.Lagging}.Measure(r)
+
+	var figure result.Text
 	switch {
-	case s.Slow.Length > max(2*down, s.Behind.Length):
-		return i18n.Textf("%s were degraded for %s", sideNames[side].Text(), wordExtent(s.Slow))
-	case s.Behind.Length > 2*down:
-		return i18n.Textf("%s lagged for %s", sideNames[side].Text(), wordExtent(s.Behind))
+	case max(slow, lag) <= 2*measureDowntime(r):
+		return text
+	case slow > lag && (s.Unavailable > 0 || s.PeakLag == 0): // slow consumers are fully available, and show only in the lag
+		if s.Unavailable > 0 {
+			figure = i18n.Textf("%s available", FormatPercent(s.Availability())+"%")
+		}
+		return i18n.Chain(brackets, i18n.Textf("%s were degraded", name), figure)
 	}
-	return text
+
+	if s.PeakLag > 0 {
+		figure = i18n.Textf("peak lag %s", i18n.Number(s.PeakLag.Whole()))
+	}
+	return i18n.Chain(brackets, i18n.Textf("%s lagged", name), figure)
 }
 
 func wordExtent(e result.Extent) result.Text {
@@ -180,14 +203,11 @@ func (c *composer) tellWorseSeeds() {
 		}
 	}
 
-	measure := func(r *result.Result) result.Number {
-		return max(measureDowntime(c.measureSide(r, result.WriteSide)), measureDowntime(c.measureSide(r, result.ReadSide)))
-	}
-	longest := slices.MaxFunc(c.Runs, func(a, b *result.Result) int { return measure(a).Cmp(measure(b)) })
-	isLonger := measure(longest) >= impact.BriefStop && isClearlyWorse(measure(longest), measure(c.Chosen))
+	longest := slices.MaxFunc(c.Runs, func(a, b *result.Result) int { return measureDowntime(a).Cmp(measureDowntime(b)) })
+	isLonger := measureDowntime(longest) >= impact.BriefStop && isClearlyWorse(measureDowntime(longest), measureDowntime(c.Chosen))
 	hasEnded := impact.FindOpen(c.Chosen, result.WriteSide) == nil && impact.FindOpen(c.Chosen, result.ReadSide) == nil
 	if isLonger && hasEnded && !slices.Contains(c.toldSeeds, longest.Seed) {
-		worse[longest] = i18n.Chain(semicolon, worse[longest], c.wordDowntime(longest))
+		worse[longest] = i18n.Chain(semicolon, worse[longest], wordDowntime(longest))
 	}
 
 	for _, r := range c.Runs {

@@ -110,6 +110,18 @@ func FormatSeconds(n result.Number) string {
 	return n.Fixed(1)
 }
 
+// FormatPercent has decimals only near 0 and 100, and rounds to neither: "0.4", "75", "99.98".
+func FormatPercent(n result.Number) string {
+	all, hundredth := result.Int(100), result.Ratio(1, 100)
+	switch distance := min(n, all-n); {
+	case distance == 0 || distance >= result.Int(1):
+		return n.Fixed(0)
+	case distance >= 10*hundredth:
+		return n.Fixed(1)
+	}
+	return min(max(n, hundredth), all-hundredth).Fixed(2)
+}
+
 func wordLength(n result.Number) result.Text { return i18n.Raw(FormatSeconds(n) + " s") }
 
 // wordPeriod is "10–26 s". A brief period has decimals. A backlog is written before the load, which begins at 0 s.
