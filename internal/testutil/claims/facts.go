@@ -15,9 +15,6 @@ import (
 // Fact is one statement of a result: the values that it has for each key.
 type Fact map[string][]string
 
-// paused is the kind of a gap in all writes that is too short for an incident.
-const paused = "paused"
-
 // View is the output whose facts count. The zero value stands for the whole result.
 type View struct {
 	// Report is a rendered report. Reasons, settings and events that it does not print are no facts.
@@ -119,8 +116,8 @@ func (x *extractor) addIncident(in *result.Incident, entries []string) {
 	f := Fact{
 		"side": format(in.Side), "kind": format(in.Kind), "from": format(in.From), "to": format(in.To), "length": format(in.Length()),
 		"partition": in.Partitions, "partitions": format(len(in.Partitions)), "client": append([]string{in.Subscriber}, in.Clients...),
-		"count": format(in.Messages), "failed": format(in.Failed), "trickle": format(in.Trickle), "times": format(max(1, in.Repeats)),
-		"open": format(in.Open), "uneven": format(in.Uneven), "diverted": format(in.Diverted), "quiet": format(in.Quiet > 0),
+		"count": format(in.Messages), "failed": format(in.Failed),
+		"open": format(in.Open), "uneven": format(in.Uneven), "quiet": format(in.Quiet > 0),
 		"head-of-line": format(!in.HeadOfLine.IsZero()), "wait": format(in.LongestWait), "entry": entries,
 		"unexplained": format(!isExplained(in.From, in.To, in.Reasons)),
 	}
@@ -186,16 +183,7 @@ func (x *extractor) listNeeds(needs []result.Condition) (names, remains []string
 }
 
 func (x *extractor) addOutage(o *result.Outage) {
-	period := Fact{"from": format(o.From), "to": format(o.To), "length": format(o.To - o.From)}
-	f := Fact{"outage": {o.Kind}, "scope": {o.Scope}, "open": format(o.Open)}
-	x.add(f, period)
-
-	// Only a pause has reasons of its own.
-	period["side"], period["kind"] = []string{o.Kind}, []string{paused}
-	x.addReasons(period, o.Reasons)
-	if len(o.Reasons) > 0 {
-		x.add(period, Fact{"unexplained": format(!isExplained(o.From, o.To, o.Reasons))})
-	}
+	x.add(Fact{"outage": {o.Kind}, "scope": {o.Scope}, "open": format(o.Open), "from": format(o.From), "to": format(o.To), "length": format(o.To - o.From)})
 }
 
 // isExplained reports whether known reasons cover a period, apart from gaps that are shorter than the time between two samples.

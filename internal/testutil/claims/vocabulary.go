@@ -22,8 +22,8 @@ const reasonKeys = " rule blocker host setting unexpired for fault until text na
 
 // shapes has the keys of each kind of fact, beside system.
 var shapes = []string{
-	"side kind entry from to length wait partition partitions client count failed trickle times" +
-		" open uneven diverted quiet head-of-line unexplained needs remains" + reasonKeys,
+	"side kind entry from to length wait partition partitions client count failed" +
+		" open uneven quiet head-of-line unexplained needs remains" + reasonKeys,
 	"harm count from to partition client status cause by expired needs" + reasonKeys,
 	"outage scope open from to length",
 	"event host at text names",
@@ -33,8 +33,8 @@ var shapes = []string{
 }
 
 var (
-	numericKeys = strings.Fields("from to length wait partitions count failed trickle times remains for at after value")
-	booleanKeys = strings.Fields("open uneven diverted quiet head-of-line unexplained unexpired expired")
+	numericKeys = strings.Fields("from to length wait partitions count failed remains for at after value")
+	booleanKeys = strings.Fields("open uneven quiet head-of-line unexplained unexpired expired")
 )
 
 // Vocabulary has, for each key, the values that exist in a scenario.
@@ -68,13 +68,14 @@ func (v Vocabulary) add(key string, values ...any) {
 func (v Vocabulary) addDeclared() {
 	v.add("side", result.WriteSide, result.ReadSide)
 	v.add("outage", result.WriteSide, result.ReadSide)
-	v.add("kind", result.Down, result.Degraded, result.Lagging, paused)
+	v.add("scope", "full", "partial")
+	v.add("kind", result.Down, result.Degraded, result.Lagging)
 	v.add("entry", result.MomentResumed, result.MomentStands, result.MomentImpaired)
 	v.add("harm", result.HarmLost, result.HarmSkipped, result.HarmCorrupted, result.HarmPhantom, result.HarmDiscarded, result.HarmFailed,
 		result.HarmUnknown, result.HarmWeak, result.HarmWaiting, result.HarmDuplicate, result.HarmReordered)
 	v.add("event", result.MomentScene, result.MomentFault, result.MomentOperation, result.MomentFailure, result.MomentNoticed,
 		result.MomentUndone, result.MomentBack, result.MomentTakesOver, result.MomentInSync, result.MomentReads, result.MomentResumed,
-		result.MomentPause, result.MomentStands, result.MomentImpaired, result.MomentLost, result.MomentHarm)
+		result.MomentStands, result.MomentImpaired, result.MomentLost, result.MomentHarm)
 
 	for _, key := range booleanKeys {
 		v.add(key, true, false)

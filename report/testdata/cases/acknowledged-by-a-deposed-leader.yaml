@@ -12,5 +12,3 @@ faults:
 x-must:
   - {side: write, kind: down, entry: stands, rule: kafka.request-to-former-leader}
   - {event: stands, text: "even then there is no working leader"}
-x-must-not:
-  - {side: write, diverted: true}

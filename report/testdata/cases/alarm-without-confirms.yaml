@@ -15,5 +15,3 @@ faults:
   - {at: 20s, action: memory, selector: n3, used: 60%, duration: 40s}
 x-must:
   - {side: write, kind: down, entry: resumed, length: 39..42, rule: rabbitmq.memory-alarm}
-x-must-not:
-  - {side: write, trickle: 1..}

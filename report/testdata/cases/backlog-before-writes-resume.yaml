@@ -1,4 +1,4 @@
-# The lag includes the messages that waited in the downtime.
+# The incident includes the messages that waited in the downtime.
 name: backlog-before-writes-resume
 duration: 100s
 systems:
@@ -6,4 +6,4 @@ systems:
 streams: [{name: t0, partitions: 1,  producers: [{rate: 60}], consumers: [{prefetch: 20, process: 8ms}]}]
 faults: [{at: 10s, duration: 50s, action: client-crash, selector: consumer-0}, {at: 40s, duration: 10s, action: stop, selector: primary}]
 x-must:
-  - {side: read, kind: lagging, wait: 49..51}
+  - {side: read, wait: 49..51}

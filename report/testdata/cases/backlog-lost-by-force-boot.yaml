@@ -13,4 +13,4 @@ faults:
 operations:
   - {at: 100s, do: force-boot, node: n1}
 x-must:
-  - {side: read, kind: down, entry: resumed, from: 24..26, length: 75..100}
+  - {outage: read, from: 24..26, length: 75..100}

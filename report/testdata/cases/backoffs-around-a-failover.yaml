@@ -1,4 +1,4 @@
-# Two short back-offs do not hold through the failover between them.
+# Back-offs that join into one outage do not hide the failover between them.
 name: backoffs-around-a-failover
 duration: 100s
 seed: 3
@@ -8,5 +8,3 @@ streams: [{name: t, partitions: 2, producers: [{rate: 20}], consumers: [{count: 
 faults: [{at: 30s, duration: 20s, action: kill, selector: broker-1}]
 x-must:
   - {side: read, kind: down, entry: resumed, rule: kafka.leader-not-fenced, for: 5..11}
-x-must-not:
-  - {side: read, kind: down, rule: kafka.handler-backoff, for: 8..}

@@ -8,7 +8,7 @@ streams:
 faults: [{at: 20s, duration: 50s, action: disk-full, selector: broker-a-0, fill: 95%}, ]
 operations: [{at: 45s, do: restart, order: [broker-b-0]}]
 x-race:
-  - {side: write, kind: down, diverted: false}
+  - {side: write, kind: down, from: 44..46}
 x-must:
   - {side: write, kind: down, rule: rocketmq.route-to-failed-broker, host: broker-b-0}
 x-must-not:

@@ -8,4 +8,5 @@ x-view: result
 x-must:
   - {harm: failed, rule: common.latency, names: 300}
   - {side: write, rule: rocketmq.send-threads, names: 1}
-  - {side: write, rule: rocketmq.broker-busy, setting: broker.waitTimeMillsInSendQueue=200}
+  - {side: write, rule: rocketmq.broker-busy}
+  - {harm: failed, rule: rocketmq.broker-busy, status: SYSTEM_BUSY}

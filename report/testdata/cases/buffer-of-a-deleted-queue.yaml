@@ -8,4 +8,4 @@ streams:
 faults:
   - {at: 20s, duration: 60s, action: pause, selector: consumer-0}
 x-must:
-  - {side: read, kind: down, entry: stands, length: 59..61, rule: common.client-paused}
+  - {side: read, kind: down, entry: stands, rule: common.client-paused, for: 59..61}

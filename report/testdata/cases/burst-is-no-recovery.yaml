@@ -4,10 +4,8 @@ duration: 40s
 workload: {producerRate: 20, partitionsPerTopic: 4}
 systems: {rocketmq: {version: "5.3", brokerGroups: 2}}
 faults: [{at: 15s, duration: 20s, action: pause, selector: master(b)}]
-x-race:
-  - {side: write, kind: down, from: 14..16, length: ..19}
 x-must:
-  - {side: write, kind: down, entry: stands, diverted: true, from: 14..16}
+  - {side: write, kind: down, from: 14..16, length: 19..}
   - {event: harm, names: sendMsgTimeout=3000}
 x-must-not:
-  - {side: write, kind: down, entry: resumed, from: 14..16}
+  - {side: write, kind: down, from: 14..16, length: ..19}

@@ -6,4 +6,4 @@ systems:
 streams: [{name: q, messageSize: 64KiB, producers: [{rate: 30}], consumers: [{prefetch: 0, process: 1h}]}, {name: other, producers: [{rate: 10}], consumers: [{}]}]
 cpu: {memory: 512MB}
 x-must:
-  - {side: read, kind: lagging, open: true, partition: q-0, partitions: 1}
+  - {side: read, open: true, partition: q-0, partitions: 1}

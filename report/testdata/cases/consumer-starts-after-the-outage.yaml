@@ -9,4 +9,4 @@ x-must:
   - {side: write, kind: down, rule: rabbitmq.no-synchronised-mirror}
 x-must-not:
   - {side: read}
-  - {metric: deliveries_stopped, value: 1..}
+  - {metric: reads_stopped, value: 1..}

@@ -15,4 +15,4 @@ x-golden: true
 x-must:
   - {side: read, kind: lagging, rule: backlog.group-capacity, names: [2, 10], fault: fault-1}
 x-must-not:
-  - {fix: read_lagging}
+  - {fix: peak_lag}

@@ -15,8 +15,8 @@ x-view: report
 x-golden: true
 x-race:   # the stop of reads is far longer than that of writes
   - {side: read, rule: rocketmq.pull-on-closed-connection}
-  - {metric: write_downtime, value: ..10}
-  - {metric: read_downtime, value: 20..}
+  - {metric: write_outage, value: ..10}
+  - {metric: read_outage, value: 20..}
 x-must:
   - {side: read, kind: down, rule: rocketmq.pull-on-closed-connection, host: consumer-0}
   - {fix: read_downtime, setting: version=5.1.4}

@@ -6,7 +6,7 @@ streams: [{name: o, partitions: 4, producers: [{rate: 50, send: sync, resend: un
 faults: [{at: 15s, duration: 12s, action: pause, selector: primary}]
 x-race:
   - {side: read, rule: rocketmq.slave-polling}
-  - {metric: read_downtime, value: ..10}   # no queue waits for a rebalance, which would give it other gaps
+  - {metric: read_outage, value: ..10}   # no queue waits for a rebalance, which would give it other gaps
 x-must:
   - {side: read, kind: lagging, rule: rocketmq.slave-polling, partitions: 4}
 x-must-not:

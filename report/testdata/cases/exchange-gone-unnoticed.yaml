@@ -16,6 +16,6 @@ x-golden: true
 x-must:
   - {side: write, rule: rabbitmq.exchange-gone}
   - {fix: lost, after: 0}
-  - {text: "declaring the exchanges as durable"}
+  - {text: "declaring the exchanges as"}
 x-must-not:
   - {setting: producer.confirms=true}

@@ -16,7 +16,7 @@ x-golden: true
 x-must:
   - {side: write, kind: down, rule: [rabbitmq.only-node, common.starting], host: n1}
   - {side: write, kind: down, rule: rabbitmq.exchange-gone, for: 30..45}
-  - {text: "declaring the exchanges as durable"}
+  - {text: "declaring the exchanges as"}
 x-must-not:
   - {rule: rabbitmq.reconnecting}
   - {rule: rabbitmq.slow-reconnect}

@@ -8,5 +8,3 @@ streams:
 faults: [{at: 15s, duration: 70s, action: disk-full, selector: broker-2, fill: 100%}, {at: 35s, duration: 45s, action: disk-stall, selector: broker-3}, ]
 x-must:
   - {event: in-sync, host: broker-3, text: "leaves the ISR"}
-x-must-not:
-  - {trickle: 1..}

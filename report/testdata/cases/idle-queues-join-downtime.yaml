@@ -12,5 +12,3 @@ x-race:   # a consumer pulls from the restarted broker before it sends a heartbe
   - {side: read, kind: down, from: 65..70, blocker: subscription}
 x-must:
   - {side: read, kind: down, entry: resumed, from: 65.., rule: rocketmq.subscription-unknown}
-x-must-not:
-  - {side: read, kind: down, times: 2..}

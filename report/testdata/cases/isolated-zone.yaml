@@ -7,7 +7,7 @@ systems:
   rocketmq: {version: "4.9"}
 faults:
   - {at: 5s, duration: 8s, action: partition, selector: zone(a)}
-expect: {rocketmq: [write_downtime of producer-0 > 7s, write_downtime of producer-1 == 0s]}
+expect: {rocketmq: [write_outage of producer-0 > 7s, write_outage of producer-1 == 0s]}
 x-view: result
 x-must:
   - {side: write, rule: common.network-partition}

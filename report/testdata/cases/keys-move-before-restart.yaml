@@ -14,4 +14,4 @@ faults:
 x-race:
   - {side: write, kind: down, to: ..43}
 x-must:
-  - {side: write, kind: down, entry: stands, diverted: true}
+  - {side: write, kind: down, entry: stands}

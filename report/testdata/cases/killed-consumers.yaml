@@ -14,4 +14,4 @@ x-view: report
 x-must:
   - {side: read, kind: lagging, rule: backlog.group-capacity, names: [2, 10], fault: fault-1}
 x-must-not:
-  - {fix: read_lagging}
+  - {fix: peak_lag}

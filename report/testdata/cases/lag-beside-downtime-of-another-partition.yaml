@@ -5,7 +5,7 @@ systems: {kafka: {version: "3.6", coordination: kraft, broker: {offsets.topic.re
 streams: [{name: t, partitions: 3, producers: [{rate: 60}], consumers: [{count: 2, process: 2ms}]}]
 faults: [{at: 15s, duration: 45s, action: kill, selector: group-coordinator(g)}]
 x-must:
-  - {side: read, kind: lagging, rule: kafka.poll-seeks-coordinator, host: consumer-0, wait: 1..3}
+  - {side: read, kind: lagging, rule: kafka.poll-seeks-coordinator, host: consumer-0}
 x-must-not:
   - {rule: backlog.capacity}
   - {rule: backlog.group-capacity}

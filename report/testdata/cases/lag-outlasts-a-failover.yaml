@@ -10,4 +10,4 @@ faults:
 x-view: report
 x-must:
   - {side: read, kind: lagging, length: 50..110}
-  - {text: "; reads lagged for"}
+  - {text: "; reads lagged (peak lag"}

@@ -9,4 +9,3 @@ x-must:
   - {metric: writes_stopped, value: 0}
 x-must-not:
   - {side: write, kind: down}
-  - {event: pause}

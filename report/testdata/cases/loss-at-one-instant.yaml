@@ -9,6 +9,6 @@ faults:
 x-must:
   - {harm: lost, rule: harm.known-defect, names: 3.11}
   - {harm: lost, by: drop-and-ack, from: 9..11, to: 30..45}
-  - {metric: deliveries_stopped, value: 20..35}
+  - {metric: reads_stopped, value: 20..35}
 x-must-not:
   - {side: write, kind: down}

@@ -1,4 +1,4 @@
-# The largest figure of the table belongs to no incident: a deposed leader takes all messages of its partition.
+# Most of the read downtime belongs to no incident: a deposed leader takes all messages of its partition.
 name: loss-stops-deliveries
 duration: 60s
 systems:
@@ -9,4 +9,7 @@ faults:
   - {at: 10s, duration: 30s, action: partition, selector: primary, clients: reach-all}
 x-view: report
 x-must:
-  - {text: "delivered nothing for 30"}
+  - {metric: read_downtime, value: 29..32}
+  - {text: "because its messages were lost or skipped"}
+x-must-not:
+  - {side: read, kind: down, to: 20..}

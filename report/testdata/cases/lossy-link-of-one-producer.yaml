@@ -17,7 +17,7 @@ faults:
   - {at: 10s, duration: 30s, action: loss, between: [producer-0, brokers], percent: 25%}
   - {at: 30s, duration: 8s, every: 20s, times: 2, action: pause, selector: slave(a)}
 x-must:
-  - {side: write, kind: degraded, client: producer-0, rule: wait.lossy-host, from: 10..15}
+  - {side: write, client: producer-0, rule: wait.lossy-host}
   - {side: write, rule: [rocketmq.sync-slave, common.server-paused]}
 x-must-not:
-  - {side: write, client: [producer-0, producer-1]}
+  - {side: write, client: producer-1, rule: wait.lossy-host}

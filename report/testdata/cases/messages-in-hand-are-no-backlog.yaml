@@ -1,4 +1,4 @@
-# Messages that are being processed are no backlog.
+# Messages that are being processed are no initial backlog. They are delivered again after the failover, and hold up the new ones.
 name: messages-in-hand-are-no-backlog
 duration: 100s
 systems:
@@ -8,7 +8,6 @@ streams:
 faults:
   - {at: 30s, action: partition, selector: n1, style: reset, duration: 5s}
 x-must:
-  - {side: read, rule: backlog.waste}
+  - {side: read, rule: backlog.repeating}
 x-must-not:
   - {rule: backlog.initial}
-  - {rule: backlog.after-downtime}

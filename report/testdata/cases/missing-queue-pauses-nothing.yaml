@@ -1,6 +1,7 @@
 # A deleted queue drops messages; the pause is the reconnection.
 name: missing-queue-pauses-nothing
 duration: 80s
+slo: 100ms
 systems:
   rabbitmq: {version: "3.12", exchanges: [ev:fanout]}
 streams:

@@ -9,4 +9,4 @@ operations: [{at: 55s, do: restart-client, selector: consumer-1, took: 20s}]
 x-must:
   - {side: read, rule: [client.down-and-cut-off, client.cut-off, common.client-down], host: [consumer-1, consumer-0]}
 x-must-not:
-  - {rule: kafka.assignment-heartbeat}
+  - {rule: kafka.assignment-heartbeat, from: ..75}   # consumer-1 is back then

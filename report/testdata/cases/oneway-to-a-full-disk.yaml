@@ -7,6 +7,6 @@ x-must:
   - {harm: lost, rule: rocketmq.disk-full}
   - {harm: lost, rule: harm.unnoticed, by: "send: oneway"}
   - {event: failure, host: broker-b-0, at: 3..13}
-  - {text: partial}
+  - {outage: read, scope: partial}
 x-must-not:
   - {rule: harm.not-guaranteed}

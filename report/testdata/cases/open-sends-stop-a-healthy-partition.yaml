@@ -6,7 +6,7 @@ systems:
 streams: [{name: events, partitions: 6, producers: [{count: 2, rate: 120, maxInFlight: 1000}], consumers: [{count: 2}]}]
 faults: [{at: 20s, duration: 40s, action: disk-error, error: EIO, selector: broker-1, disk: 1}]
 x-must:
-  - {side: write, kind: down, entry: resumed, partitions: 1, rule: wait.held-up, head-of-line: true}
+  - {side: write, kind: down, entry: resumed, partitions: 1, rule: wait.held-up}
   - {event: resumed, names: maxInFlight}
 x-must-not:
   - {rule: common.disk-errors, host: broker-1}

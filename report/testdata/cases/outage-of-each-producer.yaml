@@ -1,4 +1,4 @@
-# Each producer has an outage of the whole topic, and the incident of its partition waits for the session.
+# Both producers share one outage of the whole topic, and the incident of its partition waits for the session.
 # The session has between two thirds and all of its 18 s left, and ZooKeeper checks it every 2 s.
 name: outage-of-each-producer
 duration: 40s
@@ -8,8 +8,8 @@ systems:
 faults: [{at: 10s, action: kill, selector: primary, permanent: true}]
 x-view: result
 x-must:
-  - {outage: write, scope: producer-0 to t0, length: 12..21}
-  - {outage: write, scope: producer-1 to t0, length: 12..21}
+  - {outage: write, scope: full, length: 12..21}
+  - {side: write, kind: down, client: [producer-0, producer-1]}
   - {side: write, host: broker-1, setting: broker.zookeeper.session.timeout.ms=18000, for: 12..21}
 x-must-not:
   - {side: write, blocker: unknown}

@@ -8,6 +8,6 @@ streams:
 faults:
   - {at: 20s, action: power-loss, selector: broker-a-0+namesrv-1, mode: all, duration: 180s}
 x-must:
-  - {side: write, kind: down, entry: resumed, partitions: 4, length: 180..}
+  - {side: write, kind: down, partitions: 4, length: 180..}
 x-must-not:
   - {side: write, kind: down, partitions: 5.., length: 180..}

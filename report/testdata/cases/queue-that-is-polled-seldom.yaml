@@ -6,6 +6,7 @@ systems:
   rabbitmq: {version: "3.12", consumer: {basic.get.pause.ms: 8000}}
 x-view: result
 x-must:
-  - {outage: read, length: 7..8.1}
+  - {metric: e2e_max, value: 7..8.1}
+  - {metric: read_downtime, value: 0}
 x-must-not:
   - {side: read}

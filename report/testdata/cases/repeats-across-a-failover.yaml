@@ -7,4 +7,5 @@ streams:
   - {name: t0, partitions: 1, producers: [{rate: 20}], consumers: [{prefetch: 1, process: 40ms, poison: 3%}]}
 faults: [{at: 50s, duration: 15s, action: kill, selector: primary}]
 x-must:
-  - {side: write, kind: down, rule: rabbitmq.quorum-length-limit, times: 3..}
+  - {side: write, kind: down, rule: rabbitmq.quorum-length-limit, to: ..50}
+  - {side: write, kind: down, rule: rabbitmq.quorum-length-limit, from: 50..}

@@ -11,6 +11,6 @@ faults:
 x-view: report
 x-golden: true
 x-must:
-  - {side: write, rule: common.port-blocked, host: [broker-a-0, broker-a-1]}
+  - {harm: weak, rule: common.port-blocked, host: [broker-a-0, broker-a-1]}
 x-must-not:
   - {rule: rocketmq.slave-not-reported}

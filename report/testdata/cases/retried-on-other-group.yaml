@@ -6,6 +6,4 @@ systems:
 streams: [{name: q, partitions: 4, producers: [{rate: 80}], consumers: [{count: 2}]}]
 faults: [{at: 15s, duration: 35s, action: partition, selector: master(b), direction: from, clients: majority}, ]
 x-must:
-  - {side: write, kind: down, entry: stands, diverted: true, rule: common.network-partition}
-x-must-not:
-  - {side: write, kind: down, entry: resumed}
+  - {side: write, kind: down, rule: common.network-partition, partitions: 4}

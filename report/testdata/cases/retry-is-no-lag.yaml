@@ -7,6 +7,6 @@ faults: [{at: 15s, duration: 15s, action: pause, selector: consumer-1}]
 x-race:   # a message of the backlog fails, and its retry comes after the backlog is gone
   - {side: read, kind: degraded, rule: rocketmq.retry-delay, from: ..40, to: 45..}
 x-must:
-  - {metric: read_lagging, value: 8..11}
+  - {side: read, kind: lagging, length: 8..11}
 x-must-not:
-  - {metric: read_lagging, value: 11..}
+  - {side: read, kind: lagging, length: 11..}

@@ -6,8 +6,7 @@ systems:
   kafka: {version: "4.2", producer: {transactional.id: tx, transaction-duration-ms: 1500}}
 x-must:
   - {metric: writes_stopped, value: 0}
-  - {metric: deliveries_stopped, value: 0}
+  - {metric: reads_stopped, value: 0}
 x-must-not:
   - {side: write}
   - {side: read}
-  - {event: pause}

@@ -16,4 +16,4 @@ faults:
   - {at: 15s, action: partition, between: [broker-a-0, broker-a-1], duration: 35s}
   - {at: 30s, action: disk-stall, selector: broker-b-0, duration: 10s}
 x-must:
-  - {side: write, kind: degraded, rule: common.disk-stalled, host: broker-b-0}
+  - {side: write, rule: common.disk-stalled, host: broker-b-0}

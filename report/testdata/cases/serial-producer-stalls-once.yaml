@@ -9,7 +9,7 @@ x-race:
   - {side: write, kind: down, length: 30..}
 x-must:
   - {side: write, rule: kafka.request-to-former-leader, host: broker-1, setting: producer.request.timeout.ms}
-  - {side: write, kind: down, entry: resumed, head-of-line: true, partitions: 4, length: 20.., trickle: 1..}
+  - {side: write, kind: down, entry: resumed, head-of-line: true, partitions: 4, length: 20..}
 x-must-not:
   - {kind: degraded}
   - {event: resumed, names: orders-0}

@@ -7,7 +7,7 @@ systems:
   rabbitmq: {version: "3.13", queue: {x-queue-type: quorum}, producer: {heartbeat: 10s}}
 faults: [{at: 3s, duration: 28s, action: pause, selector: primary}]
 expect:
-  rabbitmq: [write_downtime < 17s]
+  rabbitmq: [write_outage < 17s]
 x-view: result
 x-must:
   - {side: write, rule: rabbitmq.connected-to-paused, setting: producer.heartbeat=10}

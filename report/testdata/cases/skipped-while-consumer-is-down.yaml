@@ -1,4 +1,4 @@
-# Every message that waited for the dead consumer is skipped.
+# Every message that waited for the dead consumer is skipped. The first is due up to 0.5 s after the crash, and the last as long before the return.
 name: skipped-while-consumer-is-down
 duration: 100s
 systems:
@@ -7,5 +7,5 @@ streams: [{name: orders, producers: [{rate: 2}], consumers: [{count: 1, session.
 faults: [{at: 5s, action: client-crash, selector: consumer-0, duration: 80s}]
 drain: {quiet: 10s}
 x-must:
-  - {side: read, kind: down, entry: resumed, length: 80..85}
+  - {side: read, kind: down, entry: resumed, length: 79..85}
   - {harm: skipped, by: offsets.retention.minutes, count: 160..170}

@@ -6,4 +6,4 @@ systems:
 streams: [{name: t0, partitions: 2, producers: [{rate: 10}], consumers: [{}]}]
 faults: [{at: 5s, duration: 60s, action: kill, selector: namesrv, mode: all},{at: 10s, duration: 5s, action: kill, selector: broker-a-1}]
 x-must:
-  - {side: write, rule: rocketmq.slave-without-nameserver}
+  - {harm: weak, rule: rocketmq.slave-without-nameserver}

@@ -10,4 +10,4 @@ faults:
 x-view: report
 x-must:
   - {text: "is not replicating yet"}
-  - {side: write, kind: degraded, text: "is down, and a slave must confirm"}
+  - {harm: weak, text: "is down, and a slave must confirm"}

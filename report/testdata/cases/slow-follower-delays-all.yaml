@@ -1,4 +1,4 @@
-# Two partitions are down, but all six are slow.
+# One slow disk delays the acknowledgements of all six partitions beyond the slo.
 name: slow-follower-delays-all
 duration: 120s
 systems:
@@ -6,5 +6,4 @@ systems:
 streams: [{name: t0, partitions: 6, producers: [{rate: 100, keys: 100}], consumers: [{count: 1}]}]
 faults: [{at: 20s, action: disk-slow, selector: "broker-3", duration: 70s, latency: 1200ms}]
 x-must:
-  - {side: write, kind: down, rule: common.disk-slow, partitions: ..2}
-  - {side: write, kind: degraded, partitions: 4.., length: 68..75}
+  - {side: write, rule: common.disk-slow, partitions: 6, length: 68..75}

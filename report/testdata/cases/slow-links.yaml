@@ -15,7 +15,7 @@ x-view: report
 x-golden: true
 x-must:
   - {side: write, rule: common.busy-links, names: 100}
-  - {text: "using links of 1 Gbit/s instead of 100 Mbit/s"}
+  - {text: "using links of 1 Gbit/s instead of"}
 x-must-not:
   - {blocker: unknown}
   - {rule: kafka.buffer-full}

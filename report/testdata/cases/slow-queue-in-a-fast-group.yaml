@@ -10,5 +10,3 @@ operations:
   - {at: 40s, do: restart-client, selector: consumer-2, took: 10s}
 x-must:
   - {side: read, kind: down, entry: resumed, length: 9.5..10.5}
-x-must-not:
-  - {side: read, kind: down, times: 2..}

@@ -17,4 +17,3 @@ x-must:
   - {side: write, kind: down, entry: resumed, from: 19..21, length: ..15}
 x-must-not:
   - {blocker: unknown}
-  - {side: write, kind: down, times: 2..}

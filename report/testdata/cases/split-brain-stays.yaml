@@ -10,4 +10,5 @@ x-fix: true
 x-view: report
 x-golden: true
 x-must:
-  - {fix: write_downtime, setting: [queue.x-queue-type=quorum, broker.cluster_partition_handling=pause_minority]}
+  # The producer on n3 is down for as long as its node pauses, so the fix is one for the split cluster and not for the downtime.
+  - {text: "quorum queues, heartbeat=10, closing the connection when a publish blocks, cluster_partition_handling=pause_minority"}

@@ -7,4 +7,5 @@ streams: [{name: t0, partitions: 1, producers: [{rate: 60, at: n2}], consumers: 
 faults: [{at: 15s, duration: 20s, action: partition, selector: n2}, ]
 operations: [{at: 70s, do: restart, order: [n2]}]
 x-must:
-  - {side: read, kind: down, entry: resumed, rule: rabbitmq.two-masters, to: 70..72}
+  - {outage: read, from: 14..16, to: 70..72}
+  - {harm: lost, to: 69..71, setting: broker.cluster_partition_handling}

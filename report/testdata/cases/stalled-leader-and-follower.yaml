@@ -9,7 +9,8 @@ faults:
 x-view: report
 x-golden: true
 x-must:
-  - {side: write, kind: down, partition: [t0-0, t0-2], rule: [kafka.stalled-follower, common.disk-stalled], host: broker-2}
+  - {side: write, kind: down, partition: t0-0, rule: [kafka.stalled-follower, common.disk-stalled], host: broker-2}
+  - {side: write, kind: down, partition: t0-2, rule: [kafka.stalled-follower, common.disk-stalled], host: broker-2}
   - {side: write, kind: down, partition: t0-1, rule: common.disk-stalled, host: broker-2}
 x-must-not:
   - {side: write, partition: t0-1, rule: kafka.stalled-follower}

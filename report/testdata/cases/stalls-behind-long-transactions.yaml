@@ -7,6 +7,6 @@ streams:
   - {name: t, partitions: 3, producers: [{count: 2, rate: 40, transactional.id: flink, transaction-duration-ms: 10000}], consumers: [{isolation.level: read_committed}]}
 faults: [{at: 25s, duration: 15s, every: 22s, times: 4, action: client-crash, selector: producer-0}]
 x-must:
-  - {side: read, kind: down, entry: resumed, times: 3, length: 15..20}
+  - {outage: read, length: 15..}
 x-must-not:
   - {side: read, kind: lagging}

@@ -1,4 +1,4 @@
-# Consecutive stalls are counted one by one.
+# Consecutive stalls are one outage, because no break between them lasts for the slo.
 name: stalls-in-a-row
 duration: 120s
 systems:
@@ -10,4 +10,4 @@ faults:
 operations:
   - {at: 30s, do: restart-client, selector: consumer-0, took: 10s}
 x-must:
-  - {side: read, kind: down, rule: common.latency, times: 5..12}  # 45 s of delay, in stalls of one or two round trips of 4 s
+  - {side: read, kind: down, rule: common.latency, length: 41..53}  # 45 s of delay, in stalls of one or two round trips of 4 s

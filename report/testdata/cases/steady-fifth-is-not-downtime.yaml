@@ -1,4 +1,4 @@
-# A fifth of the sends gets through all the time.
+# A fifth of the sends gets through all the time, so writes never stop, although single queues go without a success for over a second.
 name: steady-fifth-is-not-downtime
 duration: 60s
 systems:
@@ -8,6 +8,5 @@ streams:
   - {name: t1, partitions: 4, producers: [{rate: [{from: 0s, rate: 10}, {from: 20s, rate: 180}, {from: 40s, rate: 10}], send: sync, maxInFlight: 50}], consumers: [{count: 1}]}
 hardware: hdd
 x-must:
-  - {side: write, kind: degraded}
-x-must-not:
-  - {side: write, kind: down, length: 5..}
+  - {side: write, rule: rocketmq.broker-busy}
+  - {metric: writes_stopped, value: 0}

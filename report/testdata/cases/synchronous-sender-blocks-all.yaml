@@ -13,4 +13,4 @@ x-must:
   - {event: stands, text: "no working leader or master for broker-a"}
   - {harm: duplicate, rule: [harm.back-without-offsets, harm.lost-power], host: broker-a-0}
 x-must-not:
-  - {side: write, kind: down, entry: resumed, length: 30..}
+  - {side: write, kind: down, entry: resumed, length: 30.., partitions: 5..}

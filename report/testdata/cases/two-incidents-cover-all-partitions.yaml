@@ -7,7 +7,7 @@ streams:
   - {name: t, partitions: 6, producers: [{rate: 20, keys: 60}], consumers: [{count: 3, session.timeout.ms: 180000}]}
 faults: [{at: 20s, action: client-crash, selector: consumers, mode: all, stagger: 15s, duration: 5s}]
 x-must:
-  - {metric: deliveries_stopped, value: 300..}
+  - {metric: reads_stopped, value: 300..}
 x-must-not:
   - {side: write}
-  - {text: partial}
+  - {outage: read, scope: partial}

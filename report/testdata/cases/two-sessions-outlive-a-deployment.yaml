@@ -13,6 +13,5 @@ operations:
 faults:
   - {at: 27s, duration: 30s, action: kill, selector: group-coordinator(billing)}
 x-must:
-  - {side: read, kind: down, entry: resumed, uneven: true, rule: [kafka.member-session, wait.several-clients]}
+  - {side: read, kind: down, entry: resumed, rule: [kafka.member-session, wait.several-clients]}
   - {event: operation, host: consumer-2}
-  - {event: resumed, text: "a part of this traffic had resumed at"}

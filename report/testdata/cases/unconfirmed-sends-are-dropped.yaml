@@ -8,7 +8,7 @@ streams:
 faults: [{at: 10s, action: kill, selector: "primary", duration: 10s}]
 x-must:
   - {harm: lost, by: "confirms: false", from: 9..11, count: 100..220}
-  - {metric: deliveries_stopped, value: 10..22}
+  - {metric: reads_stopped, value: 10..22}
 x-must-not:
   - {side: write, kind: down}
   - {event: lost, text: acknowledged}

@@ -10,7 +10,7 @@ faults:
   - {at: 15s, duration: 45s, action: kill, selector: slave(a)}
   - {at: 30s, duration: 40s, action: disk-full, selector: master(b), fill: 95%}
 x-must:
-  - {side: write, rule: [rocketmq.sync-slave, common.server-down], host: broker-a-1, setting: broker.brokerRole}
+  - {harm: weak, rule: [rocketmq.sync-slave, common.server-down], host: broker-a-1, setting: broker.brokerRole}
 x-must-not:
   - {harm: weak, blocker: disk-full}
   - {harm: weak, blocker: disk-slow}

@@ -1,4 +1,4 @@
-# Weak acknowledgements are a harm, and slow is not down.
+# Weak acknowledgements are a harm, and slow is not down: only the first 3 s pass without any acknowledgement (slaveTimeout).
 name: weak-ack-untold
 duration: 45s
 workload: {topics: 1, partitionsPerTopic: 1, messageSize: 256B, producersPerTopic: 1, producerRate: 20, consumersPerTopic: 1}
@@ -11,4 +11,4 @@ x-must:
   - {side: write, kind: degraded, length: 20..40}
   - {harm: weak, status: FLUSH_SLAVE_TIMEOUT, count: 400..800}
 x-must-not:
-  - {side: write, kind: down}
+  - {side: write, kind: down, length: 4..}

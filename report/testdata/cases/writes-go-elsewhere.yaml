@@ -1,4 +1,4 @@
-# Writes to a broker without the write permission never resume.
+# The outage of a broker without the write permission ends when the producer next polls its route, within 30 s.
 name: writes-go-elsewhere
 duration: 140s
 systems:
@@ -16,6 +16,4 @@ x-race:
   - {side: write, rule: rocketmq.permission-removed}
 x-must:
   - {side: write, rule: rocketmq.permission-removed, setting: producer.pollNameServerInterval}
-  - {side: write, kind: down, entry: stands, diverted: true}
-x-must-not:
-  - {side: write, kind: down, entry: resumed}
+  - {side: write, kind: down, to: 75..106}
