@@ -113,7 +113,7 @@ func (b *tab) compareWithReport() {
 	for _, c := range []struct{ system, key, value, want, counter string }{
 		{"kafka", "broker.broker.session.timeout.ms", "4000", "write downtime, read downtime", "write downtime"},
 		{"rocketmq", "mode", "dledger", "write downtime, read downtime, messages lost after delivery, failed sends", "failed sends"},
-		{"rabbitmq", "policy.ha-mode", "all", "lost messages, write downtime, read downtime, duplicates", "no message lost"},
+		{"rabbitmq", "policy.ha-mode", "all", "lost messages, read downtime, duplicates", "no message lost"}, // the promotion is within the SLO
 		{"slow", "queue.x-message-ttl", "1000", "expired or deleted messages", "expired or deleted"},
 	} {
 		b.openFourClusters(c.system)
