@@ -5,6 +5,7 @@ import (
 	"slices"
 	"sort"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/outage"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/workload"
@@ -200,14 +201,28 @@ func (r *reader) addFailedSends(producer int) {
 		return
 	}
 
-	for _, m := range r.failures[producer] {
+	parts := r.listOwnParts(producer)
+	for i, m := range r.failures[producer] {
 		isDelivered := m.ID.Seq() != unsentSeq && r.h.Received(r.group, m.ID) > 0
 		if start < r.run.Duration && !isDelivered && m.End >= start && m.Since < r.until {
 			r.adopt(&m, start)
 			m.End = max(m.Since, min(m.End, r.until))
+			if m.Part == workload.NoPart && len(parts) > 0 {
+				m.Part = parts[i%len(parts)]
+			}
 			r.unserved = append(r.unserved, m)
 		}
 	}
+}
+
+// listOwnParts returns the partitions that a producer writes to, unless they are all that the subscriber reads. Its messages that reached
+// no partition are missed there in turn, or else the deliveries from the other partitions would hide them.
+func (r *reader) listOwnParts(producer int) []uint32 {
+	parts := sliceutil.Filter(r.index.FirstParts(producer), func(part uint32) bool { return r.partOf(part) == part })
+	if len(parts) == len(r.parts) {
+		return nil
+	}
+	return parts
 }
 
 // addAbsences notes the waits of a served session that no message shows, because a fault kept their producer away.
