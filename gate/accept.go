@@ -101,7 +101,8 @@ func (c *Comparison) Enforce(accepted Accepted, failOnLoss bool) {
 
 	c.Missing = slices.DeleteFunc(c.Missing, func(r Run) bool { return isListed(r.removal()) })
 	for i := range c.NotJudged {
-		if n := &c.NotJudged[i]; n.isRisk() || n.leavesIncomplete() {
+		n := &c.NotJudged[i]
+		if needsLine := n.isRisk() || n.leavesIncomplete(); needsLine && n.Reason != OtherMeasure { // only a new baseline settles that
 			n.acceptance = slices.DeleteFunc(n.acceptance, isListed)
 			n.Accepted = len(n.acceptance) == 0
 			n.fails = failOnLoss && n.Reason == AllowsLoss && !n.Accepted

@@ -60,6 +60,7 @@ func CompareAudits(base, now *auditrecord.Report) *Comparison {
 // AddAudits adds the comparison of two audits to that of two results, so that one verdict covers both.
 func (c *Comparison) AddAudits(base, now *auditrecord.Report) {
 	c.formerLines, c.aliases = map[string]string{}, map[string][]string{}
+	c.mixesAudits = hasEarlierMeasure(base) != hasEarlierMeasure(now)
 	before, after := listClusters(base), listClusters(now)
 	for _, cluster := range slices.Concat(after, before) {
 		if r, path := cluster.run(), cluster.Source.Path; path != "" {
@@ -209,6 +210,10 @@ func (c *Comparison) judgeCluster(base, now auditedCluster) {
 		return
 	}
 	c.clusters = append(c.clusters, p)
+
+	if c.mixesAudits {
+		c.declineMeasure()
+	}
 
 	known := len(c.Audited)
 	p.reportGuesses()

@@ -7,7 +7,6 @@ import (
 
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -110,7 +109,7 @@ func newFigure(situation string, label i18n.Text, metric string, was, is *result
 // classify gives a row the class of the problem that it shows, if there is one.
 func (p *clusterPair) classify(f *Figure) {
 	for _, problem := range p.Audited {
-		if !p.has(problem) || cmp.Or(successors[problem.metric], problem.metric) != f.Metric || !slices.Contains(problem.Failures, f.Situation) {
+		if !p.has(problem) || problem.metric != f.Metric || !slices.Contains(problem.Failures, f.Situation) {
 			continue
 		}
 
@@ -156,32 +155,11 @@ func (p *clusterPair) listRates() (list []Figure) {
 	return list
 }
 
-// runMetrics name the loss and the two downtimes of a report's table.
-var runMetrics = []string{"lost", "write_downtime", readDowntime}
-
-const readDowntime = "delivery_downtime"
-
-// selectSide returns the downtime that one of runMetrics names.
-func selectSide(d result.Downtime, metric string) result.Number {
-	if metric == readDowntime {
-		return d.Reads
-	}
-	return d.Writes
-}
-
-// measure returns the mean of one of runMetrics over the valid seeds, as a report measures it; nil if none has it.
+// measure returns the mean of a metric over the valid seeds; nil if none has it.
 func (s sample) measure(metric string) *result.Number {
 	all := seriesOf(s.valid(), metric, "")
 	if len(all.values) == 0 {
 		return nil
-	}
-
-	for _, chosen := range s.results {
-		for _, r := range chosen.WithOtherSeeds() {
-			if i := slices.Index(all.seeds, r.Seed); i >= 0 && figureOf(metric).kind == outage {
-				all.values[i] = selectSide(impact.MeasureSides(r), metric)
-			}
-		}
 	}
 	return new(all.mean())
 }
@@ -213,13 +191,13 @@ func (p *clusterPair) listRunFigures(s pair) (list []Figure) {
 			continue
 		}
 
-		r.tabulated = slices.Contains(runMetrics, r.Metric) && r.Class != Within
+		r.tabulated = slices.Contains(auditrecord.FailureMetrics, r.Metric) && r.Class != Within
 		if r.tabulated || slices.ContainsFunc(moved, func(o Row) bool { return r.sameSystem(o) && o.Metric == r.Metric }) {
 			list = append(list, Figure{Situation: situation, Label: label, Metric: r.Metric, Base: &r.Base, New: &r.New, Percent: r.Percent, Class: r.Class})
 		}
 	}
 
-	for _, metric := range runMetrics {
+	for _, metric := range auditrecord.FailureMetrics {
 		was, is := s.base.measure(metric), s.now.measure(metric)
 		if is != nil && !slices.ContainsFunc(list, func(f Figure) bool { return f.Metric == metric }) {
 			list = append(list, newFigure(situation, label, metric, was, is, chooseNoise(metric)))
@@ -243,7 +221,7 @@ func (p *clusterPair) listFailureFigures() (list []Figure) {
 	for _, e := range events {
 		var own []Figure
 		var isHarmful, isJudged bool
-		for _, metric := range runMetrics {
+		for _, metric := range auditrecord.FailureMetrics {
 			f := newFigure(e.ID, e.Text, metric, p.base.measure(e.ID, metric), p.now.measure(e.ID, metric), chooseNoise(metric))
 			p.classify(&f)
 			own = append(own, f)
@@ -259,14 +237,14 @@ func (p *clusterPair) listFailureFigures() (list []Figure) {
 	return list
 }
 
-// measure returns one of runMetrics for a failure; nil if there is no cluster, or no such run.
+// measure returns one of auditrecord.FailureMetrics for a failure; nil if there is no cluster, or no such run.
 // The loss is that of the topic that suffers most.
 func (c *auditedCluster) measure(failure, metric string) *result.Number {
 	if c == nil || c.findEvent(failure).ID == "" || !c.findEvent(failure).Unplayed.IsZero() {
 		return nil
 	}
-	if figureOf(metric).kind == outage {
-		return new(selectSide(c.findEvent(failure).Downtime, metric))
+	if downtime, isDowntime := auditrecord.SelectDowntime(c.findEvent(failure).Downtime, metric); isDowntime {
+		return &downtime
 	}
 
 	var worst result.Number

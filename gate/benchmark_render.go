@@ -83,7 +83,7 @@ func (s *section) add(b Benchmark, isAmongOthers, all bool) {
 		}
 	}
 
-	for _, metric := range runMetrics {
+	for _, metric := range auditrecord.FailureMetrics {
 		if f, isMeasured := findWorst(slices.Concat(runs...), metric); isMeasured {
 			*selectCell(&system, f) = f.makeCell()
 		}
@@ -136,7 +136,7 @@ func selectCell(row *benchtable.Row, f Figure) *benchtable.Figure {
 	if state := slices.Index(auditrecord.States[:], f.Situation); state >= 0 {
 		return []*benchtable.Figure{&row.Healthy, &row.BrokerDown}[state]
 	}
-	if column := slices.Index(runMetrics, f.Metric); column >= 0 {
+	if column := slices.Index(auditrecord.FailureMetrics, f.Metric); column >= 0 {
 		return []*benchtable.Figure{&row.Lost, &row.Writes, &row.Reads}[column]
 	}
 	return nil

@@ -65,13 +65,12 @@ func TestClassOfARow(t *testing.T) {
 		class    Class
 		doubtful bool
 	}{
-		"a shorter gap with a given budget": {Row{Metric: "write_outage"}, fell, both, Improvement, false},
-		"better only with the load":         {Row{Metric: "failed_sends"}, fell, 0, "", false},
-		"at a given budget":                 {Row{Metric: "p99"}, shift{before: values{0}, after: values{1}, tolerance: 1}, both, Within, false},
-		"above the floor":                   {Row{Metric: "write_downtime", byDefault: true}, rose(floor + 1), both, Within, true},
-		"at the floor":                      {Row{Metric: "write_downtime", byDefault: true}, rose(floor), both, Within, false},
-		"worse only with the load":          {Row{Metric: "write_downtime", byDefault: true}, rose(floor + 1), 0, Within, false},
-		"a gap is never in doubt":           {Row{Metric: "write_outage", byDefault: true}, rose(floor + 1), both, Within, false},
+		"a shorter outage":          {Row{Metric: "write_outage", byDefault: true}, fell, both, Improvement, false},
+		"better only with the load": {Row{Metric: "failed_sends"}, fell, 0, "", false},
+		"at a given budget":         {Row{Metric: "p99"}, shift{before: values{0}, after: values{1}, tolerance: 1}, both, Within, false},
+		"above the floor":           {Row{Metric: "write_downtime", byDefault: true}, rose(floor + 1), both, Within, true},
+		"at the floor":              {Row{Metric: "write_downtime", byDefault: true}, rose(floor), both, Within, false},
+		"worse only with the load":  {Row{Metric: "write_downtime", byDefault: true}, rose(floor + 1), 0, Within, false},
 	} {
 		c.row.classify(c.s, c.move)
 		require.Equal(t, []any{c.class, c.doubtful}, []any{c.row.Class, c.row.doubtful}, name)
@@ -102,21 +101,6 @@ func TestSidesAreIdenticalByEveryTraceAndFigureThatTheyShare(t *testing.T) {
 	require.False(t, pairOf(base, runs(func(a, b *result.Result) { a.Seed, b.Seed = 1, 2 })).identical())
 	require.False(t, sameTrace(base.Results[0], base.Results[1]))
 	require.False(t, sameTrace(&result.Result{}, &result.Result{}))
-}
-
-func TestOnlyADefaultBudgetGivesWayToASuccessorThatBothSidesHave(t *testing.T) {
-	side := func(outage int64, successor bool) *result.File {
-		return file(func(r *result.Result) {
-			r.Metrics["write_outage"] = result.Int(outage)
-			if successor {
-				r.Metrics["writes_stopped"] = one
-			}
-		})
-	}
-	require.Empty(t, classOf(compared(side(10, true), side(20, true)), "write_outage"))
-	require.Equal(t, Regression, classOf(compared(side(10, true), side(20, true), Budget{Metric: "write_outage"}), "write_outage"))
-	require.Equal(t, Regression, classOf(compared(side(10, false), side(20, true)), "write_outage"))
-	require.Equal(t, Regression, classOf(compared(side(10, true), side(20, false)), "write_outage"))
 }
 
 func TestSystemIsJudgedOnceHoweverManyResultsItHas(t *testing.T) {
@@ -218,7 +202,7 @@ func TestNoiseIsADoubtUnlessNeitherTheBuildNorTheScenarioChanged(t *testing.T) {
 }
 
 func TestThreeChangedMetricsAreAllNamed(t *testing.T) {
-	require.Len(t, runDifferences(&result.Result{}, &result.Result{Metrics: result.Metrics{"lost": 1, "p50": 1, "p99": 1}}), 3)
+	require.Len(t, runDifferences(&result.Result{}, &result.Result{Metrics: result.Metrics{"lost": 1, "p50": 1, "p99": 1}}, false), 3)
 }
 
 func TestVerdictInDoubtDoesNotVouchForAChangedKey(t *testing.T) {
@@ -253,17 +237,6 @@ func TestBytesAreTheCostOfMoreServersUnlessTheyPassAnywayOrHaveTheirOwnBudget(t 
 		got.judge(p, Budgets(0, c.own), []Difference{{Key: "kafka.brokers"}})
 		require.Equal(t, c.want, classOf(&got, "network_bytes"), name)
 	}
-}
-
-func TestWaitMayMoveFromWritesToReadsOnlyUnderADefaultBudget(t *testing.T) {
-	waits := func(writes, reads int64) *result.File {
-		return file(func(r *result.Result) {
-			r.Metrics = result.Metrics{"write_downtime": result.Int(writes), "read_downtime": result.Int(reads)}
-		})
-	}
-	base, now := waits(30, 10), waits(10, 30)
-	require.Equal(t, Within, classOf(compared(base, now), "read_downtime"))
-	require.Equal(t, Regression, classOf(compared(base, now, Budget{Metric: "read_downtime"}), "read_downtime"))
 }
 
 // A stored audit can claim that a problem was found on more seeds than it ran.

@@ -164,7 +164,8 @@ func (p *clusterPair) findChanges(without, with *auditedCluster) (list []*change
 		follows := func(o auditrecord.Effect) bool {
 			return o.Failure == e.Failure && o.Kind == e.Kind && o.Found > 0 && o.Symptom != e.Symptom && covers(o, e)
 		}
-		if e.Found == 0 || slices.ContainsFunc(with.Record.Effects, follows) || !with.findEvent(e.Failure).Unplayed.IsZero() {
+		isComparable := !p.mixesAudits || !e.Symptom.IsOutage()
+		if e.Found == 0 || !isComparable || slices.ContainsFunc(with.Record.Effects, follows) || !with.findEvent(e.Failure).Unplayed.IsZero() {
 			continue
 		}
 		next := p.findAffected(e, without, with)

@@ -20,7 +20,11 @@ func CompareExact(base, now *result.File, changed bool) *Comparison {
 	after := index(now, keyOf)
 	for _, b := range base.Results {
 		if n := after[keyOf(b)]; n != nil {
-			if found := runDifferences(b, n[0]); len(found) > 0 {
+			mixesMeasures := pair{sampleOf([]*result.Result{b}), sampleOf(n[:1])}.mixesMeasures()
+			if mixesMeasures {
+				c.declineMeasure()
+			}
+			if found := runDifferences(b, n[0], mixesMeasures); len(found) > 0 {
 				c.Different = append(c.Different, runOf(b).because(commas(found)))
 			}
 		}
@@ -30,7 +34,7 @@ func CompareExact(base, now *result.File, changed bool) *Comparison {
 }
 
 // runDifferences describes how two results of one run differ.
-func runDifferences(base, now *result.Result) (found []i18n.Text) {
+func runDifferences(base, now *result.Result, mixesMeasures bool) (found []i18n.Text) {
 	if base.TraceHash != now.TraceHash {
 		found = append(found, i18n.T("the trace changed"))
 	}
@@ -40,7 +44,7 @@ func runDifferences(base, now *result.Result) (found []i18n.Text) {
 	if base.Objections != nil && now.Objections != nil && !slices.Equal(impact.ListKinds(base), impact.ListKinds(now)) {
 		found = append(found, i18n.T("the problems changed"))
 	}
-	names := changedMetrics(base.Metrics, now.Metrics)
+	names := slices.DeleteFunc(changedMetrics(base.Metrics, now.Metrics), func(name string) bool { return mixesMeasures && dependsOnMeasure(name) })
 	for _, name := range names[:min(len(names), listedMetrics)] {
 		found = append(found, i18n.Textf("%s %s -> %s", name, metricText(base.Metrics, name), metricText(now.Metrics, name)))
 	}

@@ -17,7 +17,7 @@ func TestExactFailsOnAnyDifference(t *testing.T) {
 		"busy_cpu 5 -> 6":              set("busy_cpu", result.Int(6)),   // it has no budget
 		"skipped not recorded -> 0":    set("skipped", 0),
 		"lost 0 -> not recorded":       func(r *result.Result) { delete(r.Metrics, "lost") },
-		"not recorded, 5 more metrics": func(r *result.Result) { r.Metrics = nil },
+		"not recorded, 4 more metrics": func(r *result.Result) { r.Metrics = nil },
 		"missing: crash kafka seed 42": func(r *result.Result) { r.Seed++ },
 		"new: crash rocketmq seed 42":  func(r *result.Result) { r.System = "rocketmq" },
 	} {

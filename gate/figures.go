@@ -15,24 +15,15 @@ const (
 	other   kind = iota // it is judged only if the caller gives it a budget
 	loss                // a broken guarantee; it fails if it appears on any seed
 	harm                // messages that failed, were repeated or were delayed
-	outage              // for how long service was impaired
-	gap                 // a time without any success. It ends with the first one, so only its growth tells something
+	outage              // for how long, or for which share of the messages, service was impaired
+	lag                 // messages that wait for their consumers. Its floor is a second of the baseline's throughput
 	rate                // messages per second
 	latency             // at the rate max it is mostly time in a queue
 	cost                // bytes and fsyncs
 )
 
 // loads are the metrics with which figures of a kind grow. A figure that has only followed them has not moved.
-var loads = map[kind]string{harm: "attempted", rate: "offered_rate", cost: "acked"}
-
-// successors replace the default budget of an older metric where both files have them. They depend less on chance.
-var successors = map[string]string{"write_outage": "writes_stopped", "read_outage": "deliveries_stopped", "read_downtime": "delivery_downtime"}
-
-// writeSides have, for a figure of reads, the one of writes from which a wait can move to it. With acks=1, for example, messages
-// wait for a failed follower after their acknowledgement instead of before it. Such a figure has moved only if the sum of both has.
-var writeSides = map[string]string{
-	"read_downtime": "write_downtime", "read_outage": "write_outage", "read_unavailable": "write_unavailable", "read_served": "write_served",
-}
+var loads = map[kind]string{harm: "attempted", lag: "attempted", rate: "offered_rate", cost: "acked"}
 
 // figure is a metric as the gate judges and prints it.
 type figure struct {
@@ -42,8 +33,8 @@ type figure struct {
 	floor result.Number
 	// label is what reports call it.
 	label i18n.Msg
-	// follows are figures that explain its move if they moved in the same way. Only the verbose text then shows it.
-	follows []string
+	// follows is the figure that explains its move, if that or one which it follows has moved in the same way. Only the verbose text then shows it.
+	follows string
 }
 
 const (
@@ -52,52 +43,44 @@ const (
 	millisecond               = second / 1000
 )
 
-var (
-	writeHarms = []string{"write_downtime", "write_degraded", "failed_sends"}
-	readHarms  = []string{"delivery_downtime", "read_downtime", "read_degraded", "read_lagging", "write_downtime"}
-)
+const peakLag = "peak_lag"
 
 // figures are judged by default, and printed in this order. Reads pause for up to a second whenever a group
 // rebalances, so their floors are higher than those of writes.
 var figures = []figure{
-	{"lost", loss, 0, "lost messages", nil},
-	{"stranded", loss, 0, "stranded messages", []string{"lost"}},
-	{"skipped", loss, 0, "skipped or unread messages", nil},
-	{"corrupted", loss, 0, "corrupted messages", nil},
-	{"phantom", loss, 0, "phantom messages", nil},
-	{"violations", loss, 0, "violations", nil},
-	{"split_brain", loss, 0, "split brain", nil},
-	{"promoted_unsynced", loss, 0, "promotions of an unsynchronised mirror", []string{"lost"}},
-	{"write_downtime", outage, second / 2, "write downtime", nil},
-	{"delivery_downtime", outage, second, "read downtime", []string{"write_downtime"}},
-	{"read_downtime", outage, second, "wait of messages for their consumers", nil},
-	{"write_degraded", outage, second, "writes degraded", nil},
-	{"read_degraded", outage, second, "reads degraded", nil},
-	{"read_lagging", outage, second, "reads lagging", nil},
-	{"failed_sends", harm, 10 * one, "failed sends", nil},
-	{"weak_acks", harm, 10 * one, "weak acks", nil},
-	{"waiting", harm, 10 * one, "unread messages", nil},
-	{"duplicates", harm, 10 * one, "duplicated messages", nil},
-	{"reordered", harm, 10 * one, "messages out of order", nil},
-	{"writes_stopped", gap, second / 2, "total write downtime", writeHarms},
-	{"deliveries_stopped", gap, second, "total read downtime", append([]string{"writes_stopped"}, readHarms...)},
-	{"write_outage", gap, second / 2, "longest gap in all writes", writeHarms},
-	{"read_outage", gap, second, "longest gap in all reads", readHarms},
-	{"write_unavailable", gap, second / 2, "sum of the gaps in all writes", append([]string{"writes_stopped", "write_outage"}, writeHarms...)},
-	{"read_unavailable", gap, second, "sum of the gaps in all reads", append([]string{"deliveries_stopped", "read_outage"}, readHarms...)},
-	{"write_served", outage, one / 10, "write availability", writeHarms},
-	{"read_served", outage, one / 10, "read availability", readHarms},
-	{"throughput", rate, 0, "throughput", []string{"failed_sends"}},
-	{sustainable, rate, 0, "sustainable throughput", []string{"throughput"}},
-	{"delivered_rate", rate, 0, "delivery rate", []string{"throughput"}},
-	{"p50", latency, millisecond, "ack latency p50", writeHarms},
-	{"p99", latency, 2 * millisecond, "ack latency p99", writeHarms},
-	{"e2e_p50", latency, millisecond, "end-to-end latency p50", append([]string{"p50"}, readHarms...)},
-	{"e2e_p99", latency, 2 * millisecond, "end-to-end latency p99", append([]string{"p99"}, readHarms...)},
-	{"network_bytes", cost, 128 * one, "network traffic", nil},
-	{"replication_bytes", cost, 128 * one, "replication traffic", []string{"network_bytes"}},
-	{"disk_bytes", cost, 128 * one, "disk writes", nil},
-	{"fsyncs", cost, one / 10, "fsyncs", nil},
+	{"lost", loss, 0, "lost messages", ""},
+	{"stranded", loss, 0, "stranded messages", "lost"},
+	{"skipped", loss, 0, "skipped or unread messages", ""},
+	{"corrupted", loss, 0, "corrupted messages", ""},
+	{"phantom", loss, 0, "phantom messages", ""},
+	{"violations", loss, 0, "violations", ""},
+	{"split_brain", loss, 0, "split brain", ""},
+	{"promoted_unsynced", loss, 0, "promotions of an unsynchronised mirror", "lost"},
+	{"write_downtime", outage, second / 2, "write downtime", ""},
+	{"read_downtime", outage, second, "read downtime", ""},
+	{"write_outage", outage, second / 2, "longest write outage", "write_downtime"},
+	{"read_outage", outage, second, "longest read outage", "read_downtime"},
+	{"writes_stopped", outage, second / 2, "longest outage of all writes", "write_outage"},
+	{"reads_stopped", outage, second, "longest outage of all reads", "read_outage"},
+	{"write_availability", outage, one / 10, "write availability", "write_downtime"},
+	{"read_availability", outage, one / 10, "read availability", "read_downtime"},
+	{peakLag, lag, 0, "peak consumer lag", "read_availability"},
+	{"failed_sends", harm, 10 * one, "failed sends", ""},
+	{"weak_acks", harm, 10 * one, "weak acks", ""},
+	{"waiting", harm, 10 * one, "unread messages", ""},
+	{"duplicates", harm, 10 * one, "duplicated messages", ""},
+	{"reordered", harm, 10 * one, "messages out of order", ""},
+	{"throughput", rate, 0, "throughput", "failed_sends"},
+	{sustainable, rate, 0, "sustainable throughput", "throughput"},
+	{"delivered_rate", rate, 0, "delivery rate", "throughput"},
+	{"p50", latency, millisecond, "ack latency p50", "write_availability"},
+	{"p99", latency, 2 * millisecond, "ack latency p99", "write_availability"},
+	{"e2e_p50", latency, millisecond, "end-to-end latency p50", "p50"},
+	{"e2e_p99", latency, 2 * millisecond, "end-to-end latency p99", "p99"},
+	{"network_bytes", cost, 128 * one, "network traffic", ""},
+	{"replication_bytes", cost, 128 * one, "replication traffic", "network_bytes"},
+	{"disk_bytes", cost, 128 * one, "disk writes", ""},
+	{"fsyncs", cost, one / 10, "fsyncs", ""},
 }
 
 // figureOf returns the figure of a metric. One that is not judged by default is printed by its name.

@@ -14,6 +14,7 @@ func FuzzParseBudget(f *testing.F) {
 	f.Add("duplicates=1")
 	f.Add("write_outage=2.5%")
 	f.Add("lost.unreplicated-tail=1e3")
+	f.Add("read_lagging=5")
 	f.Add("p99=null")
 	f.Fuzz(func(t *testing.T, text string) {
 		b, err := ParseBudget(text)
@@ -22,6 +23,7 @@ func FuzzParseBudget(f *testing.F) {
 		}
 		again, err := ParseBudget(b.Metric + "=" + b.String())
 		require.NoError(t, err)
+		b.former, b.floor = "", 0 // a former metric is written as its successor
 		require.Equal(t, b, again)
 	})
 }

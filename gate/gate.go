@@ -111,7 +111,7 @@ type Sample struct {
 type Comparison struct {
 	Schema string `json:"schema"`
 	// Verdict is ok, regression or incomparable; an exact comparison has different in place of regression.
-	// It is incomplete in place of ok if an audit could not read or simulate something.
+	// It is incomplete in place of ok if an audit could not read or simulate something, or if the files measure availability differently.
 	Verdict string `json:"verdict"`
 	Base    string `json:"base_version"`
 	New     string `json:"new_version"`
@@ -140,7 +140,7 @@ type Comparison struct {
 	Unmet []Run `json:"unmet,omitempty"`
 	// Different are the runs that an exact comparison found to differ.
 	Different []Run `json:"different,omitempty"`
-	// NotJudged is what the runs could not decide. Only Enforce lets it change the verdict. An exact comparison has neither it nor Samples.
+	// NotJudged is what the runs could not decide. Only Enforce lets it change the verdict. An exact comparison has no Samples.
 	NotJudged []NotJudged `json:"not_judged,omitempty"`
 	Samples   []Sample    `json:"samples,omitempty"`
 	// Clusters is how many clusters two audits have in common, and Audited has the problems of only one of them.
@@ -164,7 +164,9 @@ type Comparison struct {
 	parents map[string]string // the scenario of each case
 	// equalRuns counts those that were not simulated on both sides, because they are the same there.
 	equalRuns int
-	unread    []i18n.Text // what neither side has read, and has not changed
+	// mixesAudits says that only one of two audits is from before 0.9.0.
+	mixesAudits bool
+	unread      []i18n.Text // what neither side has read, and has not changed
 }
 
 // Compare judges each scenario and system of the baseline over all seeds that the files have for it, which need not be
@@ -216,15 +218,12 @@ func (c *Comparison) judge(p pair, budgets []Budget, keys []Difference) {
 	c.Samples = append(c.Samples, Sample{
 		Scenario: first.Scenario, System: first.System, BaseSeeds: len(p.base.valid()), NewSeeds: len(p.now.valid()), Noise: p.noiseKnown(),
 	})
-	var rows []Row
-	for _, budget := range budgets {
-		if row, moved := p.row(budget); moved && !p.supersedes(budget) {
-			if (row.Class != Within || row.doubtful) && row.byDefault && row.figure().kind == cost && slices.ContainsFunc(keys, Difference.changesRedundancy) {
-				row.Class, row.doubtful = Cost, false
-			}
-			rows = append(rows, row)
-		}
+	if p.mixesMeasures() {
+		c.declineMeasure()
+		budgets = slices.DeleteFunc(slices.Clone(budgets), func(b Budget) bool { return dependsOnMeasure(b.Metric) })
 	}
+
+	rows := p.judgeBudgets(budgets, keys)
 	rows = append(rows, p.judgeObjections(budgets, rows)...)
 	c.Rows = append(c.Rows, rows...)
 	c.declineObjections(p)
@@ -247,6 +246,19 @@ func (c *Comparison) judge(p pair, budgets []Budget, keys []Difference) {
 	if sameBuild := c.BaseEngine == c.NewEngine && c.BaseEngine != ""; len(keys) > 0 || !sameBuild { // or else it is known to be chance
 		c.declineFigures(p, rows)
 	}
+}
+
+// judgeBudgets returns a row for each figure that has moved.
+func (p pair) judgeBudgets(budgets []Budget, keys []Difference) (rows []Row) {
+	for _, budget := range budgets {
+		if row, moved := p.row(budget); moved {
+			if (row.Class != Within || row.doubtful) && row.byDefault && row.figure().kind == cost && slices.ContainsFunc(keys, Difference.changesRedundancy) {
+				row.Class, row.doubtful = Cost, false
+			}
+			rows = append(rows, row)
+		}
+	}
+	return rows
 }
 
 // match finds the runs that only one file has, and the scenarios that have changed. Runs with equal keys belong together.

@@ -11,8 +11,8 @@ import (
 
 func file(edit func(*result.Result)) *result.File {
 	r := &result.Result{Scenario: "crash", System: "kafka", Seed: 42, Verdict: result.Pass, Digest: "0123456789", TraceHash: "a",
-		Metrics: result.Metrics{"lost": 0, "duplicates": result.Int(2), "write_outage": result.Int(10), "throughput": result.Int(500), "failover": result.Never, "busy_cpu": result.Int(5), "redelivered": result.Int(5),
-			"network_bytes": result.Int(8_000_000_000_000)}}
+		Metrics: result.Metrics{"lost": 0, "duplicates": result.Int(2), "write_outage": result.Int(10), "throughput": result.Int(500),
+			"busy_cpu": result.Int(5), "redelivered": result.Int(5), "network_bytes": result.Int(8_000_000_000_000)}}
 	if edit != nil {
 		r.TraceHash = "b"
 		edit(r)
@@ -133,6 +133,7 @@ func TestRender(t *testing.T) {
 		"  ✗ worse: crash kafka seed 42: pass became fail: lost == 0 was 3\n"+
 		"  ✗ crash kafka: lost messages 0 -> 3, budget 0\n"+
 		"  · crash kafka: throughput 500/s -> 490/s, -2 %, budget 5%\n"+
+		"  ✓ crash kafka: longest write outage 10 s -> 8 s, -20 %\n"+
 		"  · if that is intended, add this line to mqsim-accepted.txt (--accept): crash kafka.failure=figures\n"+
 		"  · the noise could not be estimated for crash kafka, because a file has only one seed, so a difference may be chance; "+
 		"write both files with: mqsim run ... --other-seeds 9 -f baseline\n"+

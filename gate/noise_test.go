@@ -111,10 +111,6 @@ func TestExplicitBudgets(t *testing.T) {
 	require.Equal(t, "ok", compared(seeds(1, "lost", 0, 0), seeds(1, "lost", 0, 5), budget("lost=5")).Verdict)
 	noisy := compared(seeds(1, "p99", 1, 5, 9), seeds(1, "p99", 9, 2, 7), budget("p99=10%"))
 	require.Equal(t, []Doubt{Unsteady}, doubts(noisy), "over the budget, but within the noise")
-
-	full, partial := file(set("failover", result.Int(8))), file(set("failover", 0))
-	partial.Results[0].Metrics["write_downtime"] = result.Int(9)
-	require.Contains(t, text(t, compared(full, partial, budget("failover=5%"))), "✗ crash kafka: failover 8 s -> 9 s")
 }
 
 func TestFiguresThatFollowTheLoad(t *testing.T) {

@@ -51,13 +51,6 @@ func (p pair) saturated() bool {
 	return p.base.results[0].Metrics["offered_rate"].IsNever() && p.now.results[0].Metrics["offered_rate"].IsNever()
 }
 
-// supersedes reports whether both sides have the successor of the metric of a default budget.
-func (p pair) supersedes(b Budget) bool {
-	_, inBase := p.base.results[0].Metrics[successors[b.Metric]]
-	_, inNew := p.now.results[0].Metrics[successors[b.Metric]]
-	return b.byDefault && inBase && inNew
-}
-
 // row judges the figure of a budget; false if it has not moved, or is better only within the noise.
 func (p pair) row(b Budget) (Row, bool) {
 	f, before, after := figureOf(b.Metric), p.base.valid(), p.now.valid()
@@ -70,10 +63,7 @@ func (p pair) row(b Budget) (Row, bool) {
 	}
 	first := p.base.results[0]
 	row := Row{Scenario: first.Scenario, System: first.System, Seed: first.Seed, Metric: b.Metric, Budget: b.String(), byDefault: b.byDefault}
-	floor, move := f.floor, improved|regressed
-	if !b.byDefault || (f.kind == harm && was.zero()) {
-		floor = 0 // a harm that is new matters however small it is
-	}
+	floor, move := p.chooseFloor(b, was), improved|regressed
 	// A figure that grows with the load must move both in total and in proportion. Costs are shown in proportion.
 	if per := loads[f.kind]; per != "" && b.byDefault {
 		if wasPer, isPer := seriesOf(before, b.Metric, per), seriesOf(after, b.Metric, per); len(wasPer.values) > 0 && len(isPer.values) > 0 {
@@ -83,21 +73,29 @@ func (p pair) row(b Budget) (Row, bool) {
 			move = p.shift(f, b, 0, wasPer, isPer).direction()
 		}
 	}
-	if writes := writeSides[b.Metric]; writes != "" && b.byDefault {
-		move = p.shift(f, b, 0, was.plus(before, writes), is.plus(after, writes)).direction()
-	}
 	row.Base, row.New, row.BaseRange, row.NewRange = was.mean(), is.mean(), was.span(), is.span()
 	row.Percent = changeOf(row.Base, row.New)
 	row.classify(p.shift(f, b, floor, was, is), move)
 	return row, row.Class != ""
 }
 
+// chooseFloor returns the largest change that is too small to matter, for a figure with some values in the baseline.
+func (p pair) chooseFloor(b Budget, was series) result.Number {
+	switch f := figureOf(b.Metric); {
+	case !b.byDefault:
+		return b.floor
+	case f.kind == harm && was.zero(): // a harm that is new matters however small it is
+		return 0
+	case f.kind == lag:
+		return max(0, p.base.valid()[0].Metrics["throughput"])
+	default:
+		return f.floor
+	}
+}
+
 // classify sets the class of a row whose figure has shifted, and which can have moved only in the given ways.
 func (r *Row) classify(s shift, move direction) {
 	f, worse := r.figure(), s.evidence()
-	if r.byDefault && f.kind == gap {
-		move &^= improved
-	}
 	switch {
 	case f.kind == loss && r.Base == 0 && s.above(s.tolerance) > 0, worse == strong && move&regressed != 0:
 		r.Class = Regression
@@ -106,7 +104,7 @@ func (r *Row) classify(s shift, move direction) {
 	case s.rise() > 0:
 		r.Class, r.doubtful = Within, s.rise() > s.tolerance
 		if r.byDefault {
-			r.doubtful = worse == weak && move&regressed != 0 && f.kind != gap && s.rise() > float64(f.floor)
+			r.doubtful = worse == weak && move&regressed != 0 && s.rise() > float64(f.floor)
 		}
 	}
 }

@@ -97,9 +97,15 @@ func (c *Comparison) listed(class Class, all bool) []Row {
 
 // explained reports whether one of the figures that the row follows has moved in the same way.
 func (r Row) explained(rows []Row) bool {
-	return slices.ContainsFunc(rows, func(o Row) bool {
-		return slices.Contains(r.figure().follows, o.figure().metric) && r.sameSystem(o) && o.Class == r.Class && o.doubtful == r.doubtful
-	})
+	for cause := r.figure().follows; cause != ""; cause = figureOf(cause).follows {
+		movesAlike := func(o Row) bool {
+			return o.figure().metric == cause && r.sameSystem(o) && o.Class == r.Class && o.doubtful == r.doubtful
+		}
+		if slices.ContainsFunc(rows, movesAlike) {
+			return true
+		}
+	}
+	return false
 }
 
 func (r Row) sameSystem(o Row) bool { return r.Scenario == o.Scenario && r.System == o.System }

@@ -14,6 +14,8 @@ type sample struct {
 	results []*result.Result
 	// runs are the results and their other seeds: one for each seed, in order of seed.
 	runs []result.SeedRun
+	// hasEarlierMeasure says that a release before 0.9.0 has measured them.
+	hasEarlierMeasure bool
 }
 
 func sampleOf(results []*result.Result) sample {
@@ -28,6 +30,12 @@ func sampleOf(results []*result.Result) sample {
 	}
 	slices.SortStableFunc(s.runs, func(a, b result.SeedRun) int { return cmp.Compare(a.Seed, b.Seed) })
 	s.runs = slices.CompactFunc(s.runs, sameSeed)
+
+	for i, run := range s.runs {
+		if run.Metrics.HasEarlierMeasure() {
+			s.runs[i].Metrics, s.hasEarlierMeasure = renameEarlier(run.Metrics), true
+		}
+	}
 	return s
 }
 
@@ -95,9 +103,6 @@ func valueOf(run result.SeedRun, metric string) (result.Number, bool) {
 	if whole, _, isPart := strings.Cut(metric, "."); isPart && !ok {
 		_, ok = run.Metrics[whole] // a part such as lost.CAUSE is left out if it is 0
 	}
-	if metric == "failover" && v == 0 {
-		v = run.Metrics["write_downtime"] // failover times only an outage of all partitions
-	}
 	about, _ := result.LookupMetric(metric)
 	return v, ok && (!v.IsNever() || about.Better < 0)
 }
@@ -147,15 +152,4 @@ func (s series) span() [2]result.Number {
 
 func (s series) zero() bool {
 	return !slices.ContainsFunc(s.values, func(v result.Number) bool { return v != 0 })
-}
-
-// plus returns a series with another metric of the same runs added to each value.
-func (s series) plus(runs []result.SeedRun, metric string) series {
-	sum := series{seeds: s.seeds, values: slices.Clone(s.values)}
-	for _, run := range runs {
-		if i := slices.Index(s.seeds, run.Seed); i >= 0 && !s.values[i].IsNever() {
-			sum.values[i] += max(0, run.Metrics[metric])
-		}
-	}
-	return sum
 }

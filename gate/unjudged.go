@@ -25,6 +25,7 @@ const (
 	AllowsDuplicates Doubt = "allows-duplicates" // the changed key newly lets the producer's retries duplicate messages
 	notAudited       Doubt = "not-audited"       // an audit could not read or simulate something
 	NotRecorded      Doubt = "not-recorded"      // a new run has an objection, and the baseline is too old to have recorded any
+	OtherMeasure     Doubt = "other-measure"     // only one file is from before 0.9.0, so availability and downtime were not compared
 
 	newCluster Doubt = "new"       // the cluster was read whole and has no baseline, so only its critical findings count
 	unchanged  Doubt = "unchanged" // something was not read, or only with an assumption, and is the same on both sides
@@ -77,7 +78,9 @@ func (c *Comparison) notJudged(w weight) []NotJudged {
 func (n NotJudged) isRisk() bool { return n.Reason == AllowsLoss || n.Reason == AllowsDuplicates }
 
 // leavesIncomplete reports whether it makes the verdict incomplete, unless it is accepted.
-func (n NotJudged) leavesIncomplete() bool { return n.Reason == notAudited || n.needsApproval }
+func (n NotJudged) leavesIncomplete() bool {
+	return n.Reason == notAudited || n.Reason == OtherMeasure || n.needsApproval
+}
 
 // newLosses counts the changes that newly allow a loss and are not accepted.
 func (c *Comparison) newLosses() int { return c.countDoubts(AllowsLoss) }
@@ -94,7 +97,7 @@ func (n NotJudged) text() i18n.Text {
 	}
 
 	switch text := i18n.Textf(colon, subject, why); {
-	case n.Reason == unchanged:
+	case n.Reason == unchanged || n.Reason == OtherMeasure:
 		return why
 	case n.Accepted:
 		return i18n.Textf("accepted: %s", text)

@@ -15,6 +15,12 @@ func (s Symptom) Metric() string {
 	return map[Symptom]string{Lost: "lost", Expired: "lost", Writes: "write_downtime", Reads: "read_downtime"}[s]
 }
 
+// SelectDowntime returns the side that one of FailureMetrics names. ok is false for the loss.
+func SelectDowntime(d result.Downtime, metric string) (seconds result.Number, ok bool) {
+	seconds, ok = map[string]result.Number{Writes.Metric(): d.Writes, Reads.Metric(): d.Reads}[metric]
+	return seconds, ok
+}
+
 // Mean is a figure of a failure over several seeds. An outage that lasts until the repair counts with the length of the failure.
 type Mean struct {
 	Failure, Metric string

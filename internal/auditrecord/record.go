@@ -80,8 +80,11 @@ const (
 // IsLoss reports whether the symptom costs messages, and not time.
 func (s Symptom) IsLoss() bool { return s == Lost || s == Expired || s == Skipped }
 
+// IsOutage reports whether the symptom is measured in seconds.
+func (s Symptom) IsOutage() bool { return s == Writes || s == Reads }
+
 // IsObjection reports whether the symptom is a kind of objection that is neither a loss nor an outage.
-func (s Symptom) IsObjection() bool { return !s.IsLoss() && s != Writes && s != Reads }
+func (s Symptom) IsObjection() bool { return !s.IsLoss() && !s.IsOutage() }
 
 // AllKinds is the kind of an effect on consumer groups, whichever topic they read, or on the cluster itself.
 const AllKinds = -1

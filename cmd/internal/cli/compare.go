@@ -108,7 +108,7 @@ func (a *app) compare(c *cobra.Command, paths []string, o *compareOptions) (err 
 	if o.rules.FailOnUnsimulated && !o.failOnIncomplete {
 		return usage("--fail-on-unsimulated makes the verdict INCOMPLETE, so it cannot be combined with --fail-on-incomplete=false")
 	}
-	o.rules.Budgets, err = rulesOf(o.percent, o.budgets)
+	o.rules.Budgets, err = a.readBudgets(o.percent, o.budgets)
 	if err != nil {
 		return err
 	}
@@ -220,7 +220,7 @@ func (o *compareOptions) requireAgainst(sinks []sink) (err error) {
 	return err
 }
 
-func rulesOf(percent string, own []string) ([]gate.Budget, error) {
+func (a *app) readBudgets(percent string, own []string) ([]gate.Budget, error) {
 	share, err := result.ParseNumber(strings.TrimSuffix(percent, "%"))
 	if err != nil || share.IsNever() || share < 0 {
 		return nil, usage("--max-regress %s: expected a percentage such as 5%%", percent)
@@ -230,6 +230,9 @@ func rulesOf(percent string, own []string) ([]gate.Budget, error) {
 		b, err := gate.ParseBudget(text)
 		if err != nil {
 			return nil, usage("--%w", err)
+		}
+		if warning := b.Warning(); !warning.IsZero() {
+			a.log("warning: %s", i18n.Textf("%s: %s", "--budget "+text, warning))
 		}
 		budgets = append(budgets, b)
 	}
