@@ -106,7 +106,7 @@ type Finding struct {
 	Note  result.Text `json:"note,omitzero"`
 	// Loss says that the cluster loses acknowledged messages, or that consumer groups skip them.
 	Loss bool `json:"loss"`
-	// Outage is the longest downtime in seconds; null if it lasts until the host is back.
+	// Outage is the longest outage in seconds; null if it lasts until the host is back.
 	Outage result.Number `json:"outage"`
 	// At are the places in the files that the finding is about, as file:line:column.
 	At []string `json:"at,omitempty"`
@@ -122,14 +122,17 @@ type Finding struct {
 	Unnamed          bool        `json:"-"` // it affects only the topics that get the default replication factor and that no file names
 }
 
-// Event is one simulated failure. Writes and Reads are the longest downtime of any topic or queue in seconds; null if
+// Event is one simulated failure. Writes and Reads are the longest outage of any topic or queue in seconds; null if
 // it lasts until the host is back.
 type Event struct {
 	ID   string      `json:"id"`
 	Text result.Text `json:"text"`
-	// Downtime is what mqsim run reports for the failure's runs, or null if it lasts until the repair. DowntimeAfter is the same with all fixes.
+	// Downtime has the metrics write_downtime and read_downtime of the failure's runs, or null if an outage lasts until the repair.
+	// DowntimeAfter is the same with all fixes. Before 0.9.0, both had the longest outage.
 	Downtime      result.Downtime `json:"downtime,omitzero"`
 	DowntimeAfter result.Downtime `json:"downtime_after,omitzero"`
+	// LongestOutage is the larger of the metrics write_outage and read_outage, or null as in Downtime.
+	LongestOutage result.Number `json:"longest_outage,omitzero"`
 	// Writes and Reads decide the findings. They are for how long sends failed or messages waited before the repair.
 	Writes result.Number `json:"writes"`
 	Reads  result.Number `json:"reads"`

@@ -200,7 +200,7 @@ func downtimeOfRun(t *testing.T, model, entry, fault string, seconds int) (*scen
 	file, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{sc}, Plain: true, Brief: true})
 	require.NoError(t, err)
 	m := file.Summarize().Results[0].Metrics
-	return sc, max(m["write_downtime"], m["read_downtime"])
+	return sc, max(m["write_outage"], m["read_outage"])
 }
 
 // If run finds a cluster down for much longer than a gate allows, the gate fails. The margin is for the phase of timers.

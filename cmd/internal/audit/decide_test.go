@@ -97,9 +97,10 @@ func TestVerdictOfEachGate(t *testing.T) {
 		"replica out of sync":             {finding(auditrecord.Finding{ID: outOfSyncID}), "f"},
 		"unread":                          {auditrecord.Cluster{Reading: auditrecord.Reading{Unread: []auditrecord.Item{{}}}}, "u"},
 		"over a limit":                    {auditrecord.Cluster{Reading: auditrecord.Reading{Unread: []auditrecord.Item{{OverLimit: true}}}}, "flou"},
-		"long outage":                     {event(auditrecord.Event{Downtime: result.Downtime{Reads: limit + 1}}), "o"},
+		"long outage":                     {event(auditrecord.Event{LongestOutage: limit + 1}), "o"},
+		"several short outages":           {event(auditrecord.Event{LongestOutage: limit, Downtime: result.Downtime{Writes: 3 * limit}}), ""},
 		"sends that fail again and again": {event(auditrecord.Event{Writes: limit + 1}), "o"},
-		"outage at the limit":             {event(auditrecord.Event{Writes: limit, Downtime: result.Downtime{Writes: limit}}), ""},
+		"outage at the limit":             {event(auditrecord.Event{Writes: limit, LongestOutage: limit}), ""},
 		"inherent outage":                 {event(auditrecord.Event{Writes: result.Never, Inherent: true}), ""},
 		"necessary outage":                {event(auditrecord.Event{Writes: result.Never, LossOnly: true}), ""},
 		"not simulated":                   {event(auditrecord.Event{Writes: result.Never, Unplayed: i18n.Raw("why")}), "flou"},
@@ -117,7 +118,7 @@ func TestVerdictOfEachGate(t *testing.T) {
 		all, _ := junitOf(t, r)
 		require.Equal(t, strings.HasPrefix(fails, "f"), all.Failures+all.Errors > 0, "%s: JUnit agrees with the default gate", name)
 	}
-	require.Equal(t, "down until the failure is repaired", gates[2].excessOutage(&auditrecord.Event{Downtime: result.Downtime{Writes: result.Never}}).En)
+	require.Equal(t, "down until the failure is repaired", gates[2].excessOutage(&auditrecord.Event{LongestOutage: result.Never}).En)
 }
 
 func suffering(effects map[symptom]result.Number) *outcome {
@@ -276,12 +277,6 @@ func TestOutcomeOfIncidents(t *testing.T) {
 	slow := func(failed, messages int64) func(*result.Incident) {
 		return func(in *result.Incident) { in.Kind, in.Failed, in.Messages = "", failed, messages }
 	}
-	repeated := func(failed int64) func(*result.Incident) {
-		return func(in *result.Incident) {
-			in.Failed, in.Occurrences = failed, [][2]result.Number{{result.Int(10), result.Int(12)}, {result.Int(40), result.Int(42)},
-				{result.Int(100), result.Int(101)}}
-		}
-	}
 	failingReads := func(in *result.Incident) { failing(in); reading(in) }
 	joiner := func(in *result.Incident) { reading(in); in.Subscriber = "k0-live0" + joining }
 	for name, c := range map[string]struct {
@@ -311,12 +306,6 @@ func TestOutcomeOfIncidents(t *testing.T) {
 		"and within a second":        {failure{}, incidents{down(10, 11, failing), down(11, 43, failing)}, writes, 33, false},
 		"reads fail twice":           {failure{}, incidents{down(10, 12, failingReads), down(40, 43, failingReads)}, reads, 3, false},
 		"sends fail at two restarts": {failure{planned: true}, incidents{down(10, 12, failing), down(40, 43, failing)}, writes, 3, false},
-		"failures repeat":            {failure{}, incidents{down(10, 12, repeated(1))}, writes, 32, true},
-		"and outlast the repair": {failure{}, incidents{down(10, 12, func(in *result.Incident) {
-			in.Failed, in.Occurrences = 1, [][2]result.Number{{result.Int(10), result.Int(110)}}
-		})}, writes, never, true},
-		"stalls repeat":                {failure{}, incidents{down(10, 12, repeated(0))}, writes, 2, false},
-		"failures repeat with restart": {failure{planned: true}, incidents{down(10, 12, repeated(1))}, writes, 2, false},
 	} {
 		x, want := measured(t, c.failure, result.Result{Incidents: c.incidents}).effects[effect{0, c.symptom}], result.Int(c.seconds)
 		if c.seconds == never {
@@ -366,15 +355,29 @@ func TestOutcomeHasDowntimeUntilTheRepairOnEachSideThatWaitedForIt(t *testing.T)
 		"only writes wait":          {100, 94, result.Downtime{Writes: result.Never, Reads: result.Int(84)}},
 		"reads pause about as long": {100, 95, result.Downtime{Writes: result.Never, Reads: result.Never}},
 	} {
-		r := result.Result{Incidents: []result.Incident{down(10, c.writesUntil, nil), down(10, c.readsUntil, reading)}}
-		require.Equal(t, c.want, measured(t, failure{}, r).downtime, name)
+		written, read := result.Int(c.writesUntil-10), result.Int(c.readsUntil-10)
+		o := measured(t, failure{}, result.Result{
+			Incidents: []result.Incident{down(10, c.writesUntil, nil), down(10, c.readsUntil, reading)},
+			Metrics:   result.Metrics{"write_downtime": written, "write_outage": written, "read_downtime": read, "read_outage": read},
+		})
+		require.Equal(t, c.want, o.downtime, name)
+		require.Equal(t, larger(c.want.Writes, c.want.Reads), o.longest, name)
 	}
+}
+
+func TestOutcomeHasTheMetricsOfSeveralOutages(t *testing.T) {
+	o := measured(t, failure{}, result.Result{
+		Incidents: []result.Incident{down(10, 20, nil), down(40, 55, nil)},
+		Metrics:   result.Metrics{"write_downtime": result.Int(25), "write_outage": result.Int(15)},
+	})
+	require.Equal(t, result.Int(25), o.findWorst("write_downtime", 0))
+	require.Equal(t, result.Int(15), o.longest)
 }
 
 func TestVerdictOfAGateBlamesFailedWritesOnlyIfTheDowntimePasses(t *testing.T) {
 	g := &Gate{Outage: result.Int(30)}
 	for seconds, want := range map[int64]string{30: "some writes fail for", 31: "down for 31"} {
-		e := &auditrecord.Event{Writes: result.Int(40), Downtime: result.Downtime{Writes: result.Int(seconds)}}
+		e := &auditrecord.Event{Writes: result.Int(40), LongestOutage: result.Int(seconds)}
 		require.Contains(t, g.excessOutage(e).En, want)
 	}
 }

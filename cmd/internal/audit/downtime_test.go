@@ -54,7 +54,7 @@ func tellInPage(t *testing.T, before, after *result.File) string {
 	return strings.Join(strings.Fields(string(out)), " ")
 }
 
-// In each of these failures, the consumers are idle while writes are down, which the metric read_downtime does not count.
+// In each of these failures, the consumers are idle while writes are down, which counts as read downtime although no stored message waits.
 func TestEveryCommandGivesTheSameDowntime(t *testing.T) {
 	testflag.Long(t)
 	quorum := rabbitFiles(3, "4.1", queue("orders", true, `"x-queue-type": "quorum"`), "")
@@ -74,6 +74,9 @@ func TestEveryCommandGivesTheSameDowntime(t *testing.T) {
 			require.Greater(t, want.Writes, result.Int(5))
 			require.Greater(t, want.Reads, audit.Events[1].Reads)
 			healthy, failed := runAsUser(t, p, s.failures[0]), runAsUser(t, p, s.failures[1])
+			m := failed.Results[0].Metrics
+			require.Equal(t, result.Downtime{Writes: m["write_downtime"], Reads: m["read_downtime"]}, want)
+			require.Equal(t, max(m["write_outage"], m["read_outage"]), audit.Events[1].LongestOutage)
 			writes, reads := regexp.QuoteMeta(want.Writes.Fixed(1)), regexp.QuoteMeta(want.Reads.Fixed(1))
 
 			assert.Contains(t, printInOneLine(t, audit, true), duration(want.Writes).En+" "+duration(want.Reads).En, "audit")
@@ -96,7 +99,7 @@ func TestEveryCommandGivesTheSameDowntime(t *testing.T) {
 				}
 			}
 			for _, got := range []result.Metrics{ofRuns, ofAudits} {
-				assert.Equal(t, want, result.Downtime{Writes: got["write_downtime"], Reads: got["delivery_downtime"]}, "compare")
+				assert.Equal(t, want, result.Downtime{Writes: got["write_downtime"], Reads: got["read_downtime"]}, "compare")
 			}
 
 			assert.Regexp(t, "write downtime 0 s → "+writes+" s .*read downtime 0 s → "+reads+" s .*write downtime "+writes+" s", tellInPage(t, healthy, failed))

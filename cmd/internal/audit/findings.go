@@ -421,7 +421,7 @@ func (s *study) events() (out []auditrecord.Event) {
 			ID: f.id, Text: f.text, Inherent: f.inherent, LossOnly: f.lossOnly, Planned: f.planned, Seeds: len(before.bySeed),
 			Writes: before.worst(writes), Reads: before.worst(reads, joins, unready), Lost: before.worst(lost, skipped, expired) > 0,
 			WritesAfter: after.worst(writes), ReadsAfter: after.worst(reads, joins, unready), LostAfter: after.worst(lost, skipped, expired) > 0,
-			Downtime: before.downtime, DowntimeAfter: after.downtime,
+			Downtime: before.downtime, DowntimeAfter: after.downtime, LongestOutage: before.longest,
 			Expired: before.onlyExpired(), ExpiredAfter: after.onlyExpired(),
 			Unplayed: unplayed, Objections: strings.Join(before.listObjections(), " "),
 			Found: slices.ContainsFunc(before.sorted(), func(e effect) bool { return f.intolerable(e.symptom, before.effects[e]) }),

@@ -78,8 +78,8 @@ func (s *study) withRestart(place result.Text) result.Text {
 		how = i18n.T("the restart stops service")
 	case i >= 0 && s.before[i].worst(lost, skipped) > 0:
 		how = i18n.T("stop the producers first, because a rolling restart of this cluster loses messages")
-	case i >= 0 && findLongest(s.before[i].downtime).Cmp(result.Int(1)) > 0:
-		how = i18n.Textf("%s, which interrupts some clients (%s)", how, duration(findLongest(s.before[i].downtime)))
+	case i >= 0 && s.before[i].longest.Cmp(result.Int(1)) > 0:
+		how = i18n.Textf("%s, which interrupts some clients (%s)", how, duration(s.before[i].longest))
 	}
 
 	parts := []result.Text{place, how}

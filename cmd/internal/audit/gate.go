@@ -14,7 +14,7 @@ import (
 type Gate struct {
 	// Findings says that a finding of any severity fails, as it does in JUnit.
 	Findings bool
-	Outage   result.Number // the longest downtime that passes, in seconds; 0 if any does
+	Outage   result.Number // the longest outage that passes, in seconds; 0 if any does
 	// Uncertain says that a probable fault fails, and so does configuration that was not read or rests on an assumption.
 	Uncertain bool
 }
@@ -66,14 +66,14 @@ func (g *Gate) rejects(f *auditrecord.Finding) bool {
 // rejectsUnread reports whether something that was not read, or is uncertain, fails the gate.
 func (g *Gate) rejectsUnread(item auditrecord.Item) bool { return g.Uncertain || item.OverLimit }
 
-// excessOutage describes the downtime of an event if it fails the gate, and returns the zero Text otherwise.
+// excessOutage describes the longest outage of an event if it fails the gate, and returns the zero Text otherwise.
 func (g *Gate) excessOutage(e *auditrecord.Event) result.Text {
-	switch longest := findLongest(e.Downtime); {
+	switch longest := e.LongestOutage; {
 	case g.Outage == 0 || e.Inherent || e.LossOnly || !e.Unplayed.IsZero() || larger(longest, e.Writes).Cmp(g.Outage) <= 0:
 		return result.Text{}
 	case longest.IsNever():
 		return i18n.T("down until the failure is repaired")
-	case longest <= g.Outage: // sends that fail again and again are no downtime, but fail the gate too
+	case longest <= g.Outage: // sends that fail again and again are several outages, but fail the gate too
 		return i18n.Textf("some writes fail %s", i18n.Textf("for %s", duration(e.Writes)))
 	default:
 		return i18n.Textf("down for %s s", longest.Fixed(1))

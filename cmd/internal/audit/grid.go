@@ -24,9 +24,9 @@ func failureGridOf(c *auditrecord.Cluster, t translator) grid {
 	g.fixed = slices.ContainsFunc(c.Findings, func(f auditrecord.Finding) bool {
 		return !f.After.IsZero() && f.Plan == nil && ruleOf(f.ID).basis == simulated
 	})
-	g.Title, g.Header = t.say("Longest downtime by failure"), []string{t.say("failure"), t.say("writes"), t.say("reads"), t.say("loss")}
+	g.Title, g.Header = t.say("Downtime by failure"), []string{t.say("failure"), t.say("writes"), t.say("reads"), t.say("loss")}
 	if g.fixed {
-		g.Title = t.say("Longest downtime by failure: now -> with all fixes")
+		g.Title = t.say("Downtime by failure: now -> with all fixes")
 	}
 	var worse []result.Text
 	for i := range c.Events {

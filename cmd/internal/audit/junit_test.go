@@ -58,7 +58,7 @@ func TestJUnitFailsACaseIfTheGateFails(t *testing.T) {
 		"probable fault":      {"uncertain", found(auditrecord.Finding{ID: probablyBroken, Outage: result.Never})},
 		"loss with the fixes": {"loss", found(auditrecord.Finding{ID: "flush", Failures: []string{"dies"}, Loss: true})},
 		"not simulated":       {"loss", func(c *auditrecord.Cluster) { c.Events[0].Unplayed = i18n.Raw("the run was invalid") }},
-		"short outage":        {"outage=30s", func(c *auditrecord.Cluster) { c.Events[0].Downtime.Reads = result.Int(31) }},
+		"short outage":        {"outage=30s", func(c *auditrecord.Cluster) { c.Events[0].LongestOutage = result.Int(31) }},
 	} {
 		r := cleanSample()
 		var err error

@@ -193,7 +193,7 @@ func TestFollowingTheFixesClosesTheLoop(t *testing.T) {
 			require.Len(t, runs, 10)
 			for _, r := range runs {
 				require.Zero(t, r.Missing(), "seed %d", r.Seed)
-				require.LessOrEqual(t, r.Metrics["write_downtime"], longOutage, "seed %d", r.Seed)
+				require.LessOrEqual(t, r.Metrics["write_outage"], longOutage, "seed %d", r.Seed)
 			}
 		})
 	}

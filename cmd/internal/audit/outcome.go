@@ -85,8 +85,9 @@ type outcome struct {
 	bySeed map[uint64][]effect
 	// unplayed says why the runs prove nothing about the failure.
 	unplayed result.Text
-	// downtime is the worst of the runs with the usual timing.
+	// downtime is the worst of the runs with the usual timing, and longest is their longest outage of either side.
 	downtime result.Downtime
+	longest  result.Number
 	// failing is for how long sends fail, however few. A small change can tip their share over the limit for an outage.
 	failing result.Number
 }
@@ -126,7 +127,7 @@ func (o *outcome) merge(other outcome) {
 		}
 	}
 	o.runs, o.unplayed = append(o.runs, other.runs...), cmp.Or(o.unplayed, other.unplayed)
-	o.failing = max(o.failing, other.failing)
+	o.failing, o.longest = max(o.failing, other.failing), larger(o.longest, other.longest)
 	o.downtime = result.Downtime{Writes: larger(o.downtime.Writes, other.downtime.Writes), Reads: larger(o.downtime.Reads, other.downtime.Reads)}
 }
 
@@ -146,8 +147,6 @@ func (o *outcome) worst(of ...symptom) (most result.Number) {
 	}
 	return most
 }
-
-func findLongest(d result.Downtime) result.Number { return larger(d.Writes, d.Reads) }
 
 func larger(a, b result.Number) result.Number {
 	if a.Cmp(b) > 0 {
@@ -214,11 +213,6 @@ func (p *plan) measureOutages(o *outcome, f *failure, r *result.Result, end resu
 		if p.unconfirmed() { // producers notice no outage, so the time before the first message had to wait counts for the reads
 			from -= in.Idle
 		}
-		for _, span := range in.Occurrences {
-			if in.Failed > 0 && !f.planned && span[0] < end {
-				from, to = in.Occurrences[0][0], span[1]
-			}
-		}
 		s, counts := f.symptomOf(in, end)
 		for k, n := range p.partitionsByKind(in.Partitions, "live") {
 			if !counts {
@@ -239,18 +233,20 @@ func (p *plan) measureOutages(o *outcome, f *failure, r *result.Result, end resu
 	}
 }
 
-// measureDowntime takes the downtime that a report gives for a run. One that lasts as long as the failure becomes Never, because
-// its length tells only when the audit repairs it. This downtime includes the recovery after the repair. A finding can state a shorter time,
-// because it counts only how long the affected topics were down before the repair.
+// measureDowntime takes the metrics of a run. They become Never if an outage lasts as long as the failure, because they then tell only
+// when the audit repairs it. They are of all topics, and include the recovery after the repair, so a finding can state a shorter time.
 func (o *outcome) measureDowntime(r *result.Result) {
-	o.downtime = measures.MeasureSides(r)
-	isIdleThroughout := false
+	written, _ := measures.MeasureService(r, result.WriteSide)
+	read, _ := measures.MeasureService(r, result.ReadSide)
+	o.downtime = result.Downtime{Writes: written.Down.Length, Reads: read.Down.Length}
+	o.longest = max(written.Outage.Length, read.Outage.Length)
+
 	if o.worst(writes).IsNever() {
-		isIdleThroughout = o.downtime.Reads >= o.downtime.Writes-recovery
-		o.downtime.Writes = result.Never
+		o.downtime.Writes, o.longest = result.Never, result.Never
 	}
-	if o.worst(reads, joins).IsNever() || isIdleThroughout {
-		o.downtime.Reads = result.Never
+	waitsForWrites := o.downtime.Writes.IsNever() && read.Outage.Length >= written.Outage.Length-recovery
+	if o.worst(reads, joins).IsNever() || waitsForWrites {
+		o.downtime.Reads, o.longest = result.Never, result.Never
 	}
 }
 

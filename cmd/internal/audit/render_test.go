@@ -80,6 +80,7 @@ func sample() *Report {
 		for i := range c.Events {
 			e := &c.Events[i]
 			e.Downtime = result.Downtime{Writes: e.Writes, Reads: larger(e.Writes, e.Reads)}
+			e.LongestOutage = e.Downtime.Reads
 			e.DowntimeAfter = result.Downtime{Writes: e.WritesAfter, Reads: larger(e.WritesAfter, e.ReadsAfter)}
 		}
 	}

@@ -31,7 +31,7 @@ func (t trial) couldFailGate(first *outcome) bool {
 }
 
 func (t trial) exceedsGate(o *outcome) bool {
-	return larger(findLongest(o.downtime), o.worst(writes, unready)).Cmp(t.plan.opt.Gate.Outage) > 0
+	return larger(o.longest, o.worst(writes, unready)).Cmp(t.plan.opt.Gate.Outage) > 0
 }
 
 // lossSeeds is the number of seeds with which a possible loss is sought.

@@ -78,16 +78,14 @@ func (pl *player) playSeeds(ctx context.Context, p *plan, f *failure, seeds int)
 	return bySeed, nil
 }
 
-// findWorst returns the largest size of the effects that a metric measures. untilRepair stands for an outage that lasts as long as the failure.
-func (o *outcome) findWorst(metric string, untilRepair result.Number) (worst result.Number) {
-	for _, e := range o.sorted() {
-		if !e.symptom.isObjection() && recordedSymptoms[e.symptom].Metric() == metric {
-			worst = larger(worst, o.effects[e].size)
-		}
-	}
-
-	if worst.IsNever() {
+// findWorst returns one of auditrecord.FailureMetrics. untilRepair stands for an outage that lasts as long as the failure.
+func (o *outcome) findWorst(metric string, untilRepair result.Number) result.Number {
+	downtime, isDowntime := auditrecord.SelectDowntime(o.downtime, metric)
+	switch {
+	case !isDowntime:
+		return o.worst(lost, expired)
+	case downtime.IsNever():
 		return untilRepair
 	}
-	return worst
+	return downtime
 }

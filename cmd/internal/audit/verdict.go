@@ -74,7 +74,7 @@ func wordWithoutFindings(c *auditrecord.Cluster) (result.Text, auditrecord.Sever
 		switch e := &c.Events[i]; {
 		case e.Inherent && e.Lost:
 			expected = append(expected, i18n.Textf("the loss and the downtime if %s", e.Text))
-		case e.LossOnly || findLongest(e.Downtime).Cmp(longOutage) > 0:
+		case e.LossOnly || larger(e.Downtime.Writes, e.Downtime.Reads).Cmp(longOutage) > 0:
 			expected = append(expected, i18n.Textf("the downtime if %s", e.Text))
 		}
 	}

@@ -21,7 +21,7 @@ type Impact struct {
 	// Failure is the state whose servers lose power: that without a zone, or else that without a broker.
 	Failure Failure       `json:"state"`
 	Lost    result.Number `json:"lost"`
-	// WriteDowntime and ReadDowntime are null if they last until the repair.
+	// WriteDowntime and ReadDowntime are the metrics of those names; null if an outage lasts until the repair.
 	WriteDowntime result.Number `json:"write_downtime"`
 	ReadDowntime  result.Number `json:"read_downtime"`
 }
@@ -67,20 +67,21 @@ func (s *search) measureImpact(ctx context.Context, rate float64) (*Impact, erro
 
 	worst := &Impact{Failure: s.failure}
 	for _, r := range f.Results[0].WithOtherSeeds() {
-		downtime := impact.MeasureSides(r)
 		worst.Lost = max(worst.Lost, r.Metrics["lost"])
-		worst.WriteDowntime = longer(worst.WriteDowntime, downtime.Writes)
-		worst.ReadDowntime = longer(worst.ReadDowntime, downtime.Reads)
+		worst.WriteDowntime = longer(worst.WriteDowntime, r, result.WriteSide)
+		worst.ReadDowntime = longer(worst.ReadDowntime, r, result.ReadSide)
 	}
 	return worst, nil
 }
 
-// longer returns the longer of two downtimes. One that only the repair ended is result.Never, because the length of the failure is arbitrary.
-func longer(a, b result.Number) result.Number {
-	if a.IsNever() || b.Cmp(result.Seconds(int64(failureLength))) >= 0 {
+// longer returns the downtime of a side in a run, unless a known one is longer. If only the repair ended an outage, it is result.Never,
+// because the length of the failure is arbitrary.
+func longer(known result.Number, r *result.Result, side result.Side) result.Number {
+	s, _ := impact.MeasureService(r, side)
+	if known.IsNever() || s.Outage.Length >= result.Seconds(int64(failureLength)) {
 		return result.Never
 	}
-	return max(a, b)
+	return max(known, s.Down.Length)
 }
 
 // shapeLoad returns the streams with a light load that rises to a rate just before the failure.
