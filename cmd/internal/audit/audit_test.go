@@ -123,6 +123,7 @@ func TestFindings(t *testing.T) {
 				"A master crashes -> ", // in controller mode, a power loss would make a group skip a message
 				"Rolling restart -> pollNameServerInterval=5000 in the producers, pollNameServerInterval=5000 in the consumers",
 				"Rolling restart -> 2 slaves per master", "A master freezes -> ", "A master is partitioned -> ",
+				"A master loses power -> ", // sends to its queues time out until the NameServers drop it after 120 s
 			},
 			slow: true,
 		},
