@@ -3,6 +3,7 @@ package sweep
 import (
 	_ "embed"
 	"io"
+	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/htmlframe"
 	"github.com/mqsim/mqsim/internal/base/i18n"
@@ -41,13 +42,10 @@ var page = htmlframe.New(pageTemplate, nil)
 func (s *Summary) html(w io.Writer, say language) error {
 	p := htmlPage{Summary: s, Overview: map[string][][]string{}, Names: s.scenarios(), Charts: map[string][]chart{}, Rows: s.findings(say),
 		Objections: map[string][][]string{}, Lang: string(say),
-		Say: map[string]string{
-			"interrupted": say.text(interrupted),
-			"findings":    say.text(findingsTitle), "clean": s.conclude(say),
-		}}
+		Say: map[string]string{"caveats": strings.Join(s.listCaveats(say), " "), "findings": say.text(findingsTitle), "clean": s.conclude(say)}}
 	for _, name := range p.Names {
 		p.Overview[name], p.Objections[name] = s.overview(name, say), s.tabulateObjections(name, say)
-		for _, metric := range shown {
+		for _, metric := range s.listMetrics() {
 			for _, c := range s.of(name) {
 				for _, d := range c.Distributions {
 					if d.Metric == metric && d.Min != d.Max && len(d.values) > 0 {

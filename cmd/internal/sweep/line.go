@@ -66,11 +66,13 @@ func lineOf(r *result.Result, checked bool) Line {
 	return l
 }
 
-// slim leaves only the metrics that a Summary shows.
+// slim leaves only the metrics that a Summary shows, and those that mark a run from before 0.9.0.
 func (l *Line) slim() {
 	few := result.Metrics{}
-	for _, name := range shown {
-		if v, ok := l.Metrics[name]; ok {
+	for name, v := range l.Metrics { //mqsim:unordered fills a map
+		if i := slices.Index(shown, name); i >= 0 {
+			few[shown[i]] = v // the lines share one copy of the name
+		} else if result.IsRedefined(name) {
 			few[name] = v
 		}
 	}

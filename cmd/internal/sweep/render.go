@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
@@ -46,8 +45,8 @@ func (s *Summary) text(w io.Writer, say language, markdown bool) error {
 		}
 		grid(&b, markdown, columns, rows)
 	}
-	if !s.Complete {
-		b.WriteString(say.text(interrupted) + "\n\n")
+	for _, caveat := range s.listCaveats(say) {
+		b.WriteString(caveat + "\n\n")
 	}
 	for _, name := range s.scenarios() {
 		heading(&b, markdown, plain(name))
@@ -57,7 +56,7 @@ func (s *Summary) text(w io.Writer, say language, markdown bool) error {
 			table(objectionColumns, rows)
 			b.WriteByte('\n')
 		}
-		for _, metric := range shown {
+		for _, metric := range s.listMetrics() {
 			if rows := s.quantiles(name, metric, say); len(rows) > 1 {
 				table(quantileColumns, rows)
 				b.WriteByte('\n')
@@ -93,6 +92,20 @@ func (s *Summary) text(w io.Writer, say language, markdown bool) error {
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
+}
+
+// listCaveats says what the summary leaves out.
+func (s *Summary) listCaveats(say language) (lines []string) {
+	if !s.Complete {
+		lines = append(lines, say.text(interrupted))
+	}
+	if n := s.EarlierRuns; n > 0 && s.hasLaterRuns {
+		lines = append(lines, i18n.Pluralf(n,
+			"Availability and downtime leave out %d run from before 0.9.0, which measured them differently. Repeat the sweep with a new results file.",
+			"Availability and downtime leave out %d runs from before 0.9.0, which measured them differently. Repeat the sweep with a new results file.",
+			n).In(string(say)))
+	}
+	return lines
 }
 
 func heading(b *strings.Builder, markdown bool, text string) {
@@ -139,11 +152,14 @@ func (s Share) text() string {
 
 func (s *Summary) quantiles(scenario, metric string, say language) [][]string {
 	rows := [][]string{{metric, say.text("min"), "p50", "p90", "p99", say.text("max"), say.text("runs")}}
-	interesting := false
+	interesting, flawless := false, result.Number(0)
+	if unitOf(metric) == result.UnitPercent {
+		flawless = result.Int(100)
+	}
 	for _, c := range s.of(scenario) {
 		for _, d := range c.Distributions {
 			if d.Metric == metric {
-				interesting = interesting || d.Max != 0
+				interesting = interesting || d.Min != flawless || d.Max != flawless
 				row := []string{c.System}
 				for _, v := range []result.Number{d.Min, d.P50, d.P90, d.P99, d.Max} {
 					row = append(row, say.value(metric, v))
@@ -238,8 +254,8 @@ func (l language) value(metric string, n result.Number) string {
 	switch {
 	case n.IsNever():
 		return l.text("never ended")
-	case slices.Contains(shownTimes, metric):
-		return n.Fixed(3) + " s"
+	case unitOf(metric) != result.UnitCount:
+		return n.Fixed(3) + " " + string(unitOf(metric))
 	}
 	return n.String()
 }

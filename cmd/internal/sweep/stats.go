@@ -82,19 +82,14 @@ func distributionOf(metric string, values []result.Number) Distribution {
 }
 
 // shown are the metrics whose distribution is reported, where a run has them.
-var shown = slices.Concat(shownCounts, shownTimes)
+var shown = []string{
+	"lost", "stranded", "skipped", "waiting", "failed_sends", "unknown", "weak_acks", "duplicates", "reordered",
+	"write_availability", "read_availability", "write_downtime", "read_downtime", "write_outage", "read_outage", "writes_stopped", "reads_stopped",
+	"peak_lag", "rpo",
+}
 
-var (
-	shownCounts = []string{"lost", "stranded", "skipped", "waiting", "failed_sends", "unknown", "weak_acks", "duplicates", "reordered"}
-	shownTimes  = []string{
-		"writes_stopped", "deliveries_stopped", "write_downtime", "delivery_downtime", "read_downtime",
-		"write_degraded", "read_degraded", "read_lagging",
-		"write_outage", "read_outage", "failover", "rpo",
-	}
-)
-
-// summarized is shown in the order of the summary's JSON, in which newer metrics follow the older ones.
-var summarized = []string{
+// shownEarlier takes the place of shown if all runs are from before 0.9.0, so that their summary stays as it was.
+var shownEarlier = []string{
 	"lost", "stranded", "duplicates", "reordered", "skipped", "unknown", "write_outage", "read_outage", "failover", "rpo",
 	"waiting", "failed_sends", "weak_acks", "write_downtime", "read_downtime", "write_degraded", "read_degraded",
 	"read_lagging", "writes_stopped", "deliveries_stopped", "delivery_downtime",
@@ -140,6 +135,48 @@ type Summary struct {
 	Complete bool      `json:"complete"`
 	Columns  []*Column `json:"columns"`
 	Findings []Finding `json:"findings"`
+	// EarlierRuns counts the runs from before 0.9.0. Beside later runs, their availability and downtime are in no distribution.
+	EarlierRuns int `json:"earlier_runs,omitempty"`
+
+	hasLaterRuns bool
+}
+
+// listMetrics returns those that can have a distribution, in their order.
+func (s *Summary) listMetrics() []string {
+	if s.EarlierRuns > 0 && !s.hasLaterRuns {
+		return shownEarlier
+	}
+	return shown
+}
+
+func (s *Summary) countMeasures(lines []Line) {
+	for i := range lines {
+		if m := lines[i].Metrics; m.HasEarlierMeasure() {
+			s.EarlierRuns++
+		} else if len(m) > 0 {
+			s.hasLaterRuns = true
+		}
+	}
+}
+
+// collect adds the values of a run to those of its column.
+func (s *Summary) collect(values map[string][]result.Number, l *Line) {
+	isOutdated := s.hasLaterRuns && l.Metrics.HasEarlierMeasure()
+	for _, name := range s.listMetrics() {
+		v, ok := l.Metrics[name]
+		hadNoLoad := v.IsNever() && unitOf(name) == result.UnitPercent
+		if ok && l.Panic == "" && !hadNoLoad && (!isOutdated || !result.IsRedefined(name)) {
+			values[name] = append(values[name], v)
+		}
+	}
+}
+
+// unitOf returns the unit of a metric of a summary. Those that are gone were all times.
+func unitOf(metric string) result.Unit {
+	if m, exists := result.LookupMetric(metric); exists {
+		return m.Unit
+	}
+	return result.UnitSeconds
 }
 
 // Finding is one kind of thing that may not happen, with the runs that showed it.
@@ -160,6 +197,7 @@ const SummarySchema = "mqsim.sweep-summary/v1"
 func Summarize(h Header, lines []Line, complete bool) *Summary {
 	random := strings.HasPrefix(h.What, randomPrefix)
 	s := &Summary{Schema: SummarySchema, Version: h.Version, What: h.What, Random: random, Complete: complete, Columns: []*Column{}, Findings: []Finding{}}
+	s.countMeasures(lines)
 	type tally struct {
 		col    *Column
 		values map[string][]result.Number
@@ -187,11 +225,7 @@ func Summarize(h Header, lines []Line, complete bool) *Summary {
 			order = append(order, t)
 		}
 		t.col.count(l)
-		for _, name := range shown {
-			if v, ok := l.Metrics[name]; ok && l.Panic == "" {
-				t.values[name] = append(t.values[name], v)
-			}
-		}
+		s.collect(t.values, l)
 		for _, p := range l.Probes {
 			if !slices.Contains(t.col.Probed, p) {
 				t.col.Probed = append(t.col.Probed, p)
@@ -205,7 +239,7 @@ func Summarize(h Header, lines []Line, complete bool) *Summary {
 		s.find(l)
 	}
 	for _, t := range order {
-		t.col.finish(t.values, t.excuse)
+		t.col.finish(s.listMetrics(), t.values, t.excuse)
 		s.Columns = append(s.Columns, t.col)
 	}
 	return s
@@ -248,10 +282,10 @@ func (c *Column) count(l *Line) {
 	}
 }
 
-func (c *Column) finish(values map[string][]result.Number, excuse []string) {
+func (c *Column) finish(metrics []string, values map[string][]result.Number, excuse []string) {
 	c.Loss, c.Violation = share(c.Loss.K, c.Loss.N), share(c.Violation.K, c.Violation.N)
 	c.Distributions = []Distribution{}
-	for _, name := range summarized {
+	for _, name := range metrics {
 		if len(values[name]) > 0 {
 			c.Distributions = append(c.Distributions, distributionOf(name, values[name]))
 		}
