@@ -81,7 +81,7 @@ faults: [{at: 10s, permanent: true, %s}]
 
 			r := runText(t, text)
 			assert.Contains(t, impact.ListKinds(r), impact.WritesUnrecovered, text)
-			cell := impact.MeasureWorst(r, []*result.Result{r}, result.WriteSide)
+			cell := impact.MeasureWorst([]*result.Result{r}, result.WriteSide)
 			assert.True(t, cell.Down.Open, "the table hides it: %s", text)
 		}
 	})

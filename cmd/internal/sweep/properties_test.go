@@ -99,7 +99,7 @@ func TestHealthyClusterHasNoStop(t *testing.T) {
 
 			file, err := runner.Run(t.Context(), runner.Options{Scenarios: []*scenarios.Scenario{sc}, Plain: true})
 			require.NoError(t, err)
-			for _, metric := range []string{"writes_stopped", "deliveries_stopped", "write_downtime", "delivery_downtime"} {
+			for _, metric := range []string{"writes_stopped", "reads_stopped", "write_downtime", "read_downtime"} {
 				assert.Zero(t, file.Results[0].Metrics[metric], "%s of %s/%d", metric, model, *first+i)
 			}
 			assert.Contains(t, renderReport(t, file, "markdown", "en"), "✅", "%s/%d", model, *first+i)

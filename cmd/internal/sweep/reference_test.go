@@ -15,7 +15,7 @@ import (
 // This file is a second, deliberately simple implementation of the headline figures. It reads nothing but the output of
 // --history and shares no code with the ledger.
 //
-// It does share four rules, so it cannot find a mistake in them: how the successes within a downtime are counted, that an
+// It does share three rules, so it cannot find a mistake in them: that an
 // unconfirmed message begins to wait when its blocked producer resumes, that a synchronous producer's downtime ends when
 // it starts on its backlog, and that a long break in its use of a partition ends its downtime. The wide scenario of RocketMQ
 // with seed 300392 has shown a disagreement.
@@ -463,9 +463,9 @@ func (t *traffic) longestStall(warmup, until time.Duration) (longest wait, on la
 	return longest, on, limit
 }
 
-// longestSilence looks at the periods without any success on some lanes that begin before until. It returns the longest
-// time from the first message that waited in one to the last, and the length of the longest.
-func (t *traffic) longestSilence(from, until time.Duration, counts func(lane) bool) (waited, silent time.Duration) {
+// listSilences returns the periods of over a limit without any success on some lanes. waited has, of each, the time from the first
+// message that waited in it to the last.
+func (t *traffic) listSilences(from, limit time.Duration, counts func(lane) bool) (waited, silent []wait) {
 	successes := []time.Duration{from, t.end}
 	var bad []wait
 	for l, times := range t.deliveries {
@@ -485,20 +485,21 @@ func (t *traffic) longestSilence(from, until time.Duration, counts func(lane) bo
 	}
 	successes = slices.DeleteFunc(successes, func(at time.Duration) bool { return at < from })
 	slices.Sort(successes)
-	for i := 0; i+1 < len(successes) && successes[i] < until; i++ {
+	for i := range len(successes) - 1 {
 		before, after := successes[i], successes[i+1]
-		silent = max(silent, after-before)
-		if after-before <= waited {
+		if after-before <= limit {
 			continue
 		}
+
 		first, last := after, before
 		for _, w := range bad {
 			if w.from < after && w.to > before {
 				first, last = min(first, max(w.from, before)), max(last, min(w.to, after))
 			}
 		}
-		if first < until {
-			waited = max(waited, last-first)
+		silent = append(silent, wait{from: before, to: after})
+		if last-first > limit {
+			waited = append(waited, wait{from: first, to: last})
 		}
 	}
 	return waited, silent
@@ -518,13 +519,13 @@ func (t *traffic) overtaking(l lane) func(acknowledged time.Duration) time.Durat
 	}
 }
 
-// longestTrouble returns the longest period in which, with breaks of at most the limit, some lane had a stall or a
-// message that failed, was late, or was lost or skipped.
-func (t *traffic) longestTrouble() (longest time.Duration) {
-	var bad []wait
-	var limit time.Duration
+func (t *traffic) largestLimit() time.Duration {
+	return slices.Max(append(slices.Collect(maps.Values(t.limit)), 0))
+}
+
+// listTrouble returns the periods in which some lane had a stall or a message that failed, was late, or was lost or skipped.
+func (t *traffic) listTrouble() (bad []wait) {
 	for l, waits := range t.waits {
-		limit = max(limit, t.limitOf(l))
 		bad = append(bad, t.stalls(l, true)...)
 		for _, w := range waits {
 			w.to = max(w.to, w.unproven)
@@ -536,7 +537,7 @@ func (t *traffic) longestTrouble() (longest time.Duration) {
 	for l, acknowledged := range t.vanished { // a lost message counts until a later one is delivered on its lane
 		overtaken := t.overtaking(l)
 		for _, from := range acknowledged {
-			bad = append(bad, wait{from: from, to: overtaken(from + limit)})
+			bad = append(bad, wait{from: from, to: overtaken(from + t.largestLimit())})
 		}
 	}
 	for l, acknowledged := range t.missed { // a skipped one counts only if no later one was delivered within the limit
@@ -547,6 +548,11 @@ func (t *traffic) longestTrouble() (longest time.Duration) {
 			}
 		}
 	}
+	return bad
+}
+
+// measureLongest returns the longest time that some periods cover, with breaks of at most the limit.
+func measureLongest(bad []wait, limit time.Duration) (longest time.Duration) {
 	slices.SortFunc(bad, func(a, b wait) int { return cmp.Compare(a.from, b.from) })
 	var run wait
 	for i, w := range bad {

@@ -5,28 +5,12 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/mqsim/mqsim/result"
 )
 
-// falseStatements checks what a report says against the history, and returns what is not true.
-func falseStatements(r *result.Result, f *figures) (list []string) {
-	for i := range r.Incidents {
-		in := &r.Incidents[i]
-		if in.Kind != result.Down {
-			continue
-		}
-		untold, total := successesDuring(in, f)
-		if untold > in.Trickle {
-			list = append(list, fmt.Sprintf("%s downtime from %s to %s has %d successes, of which %d are told",
-				in.Side, in.From, in.To, untold, in.Trickle))
-		}
-		if total > in.Messages {
-			list = append(list, fmt.Sprintf("%s downtime from %s to %s lets %d messages through and holds up only %d",
-				in.Side, in.From, in.To, total, in.Messages))
-		}
-	}
+// falseStatements returns what a report says and cannot be true.
+func falseStatements(r *result.Result) (list []string) {
 	for _, h := range r.Harms {
 		var attributed int64
 		for _, reason := range h.Reasons {
@@ -81,9 +65,6 @@ func impossibleCauses(r *result.Result, scenario string) (list []string) {
 	for i := range r.Harms {
 		add(r.Harms[i].Reasons)
 	}
-	for i := range r.Outages {
-		add(r.Outages[i].Reasons)
-	}
 	for _, m := range r.Story {
 		causes = append(causes, m.Because.En)
 	}
@@ -93,39 +74,4 @@ func impossibleCauses(r *result.Result, scenario string) (list []string) {
 		}
 	}
 	return list
-}
-
-// successesDuring counts what an incident's clients achieved on its partitions, away from the ends of the incident.
-// The report has to mention those of each partition's least successful client, or, if it says that they did not all fail
-// together, those of the least successful partition. The first and the last fifth of the incident are not checked.
-func successesDuring(in *result.Incident, f *figures) (mentioned, total int64) {
-	traffic, owners := &f.writes, in.Clients
-	if in.Side == result.ReadSide {
-		traffic, owners = &f.reads, []string{in.Subscriber}
-	}
-	margin := max(time.Second, duration(in.Length())/5)
-	var counts []int64
-	for _, partition := range in.Partitions {
-		var byOwner []int64
-		for _, owner := range owners {
-			var n int64
-			for _, w := range traffic.waits[lane{owner, partition}] {
-				if w.served && !w.routed && w.to > duration(in.From)+margin && max(w.to, w.unproven) < duration(in.To)-margin {
-					n++
-					if in.FirstResumed == 0 || w.to < duration(in.FirstResumed) { // it says when a part had resumed
-						total++
-					}
-				}
-			}
-			byOwner = append(byOwner, n)
-		}
-		if len(byOwner) > 0 {
-			counts = append(counts, slices.Min(byOwner))
-			mentioned += slices.Min(byOwner)
-		}
-	}
-	if len(counts) > 0 && (in.Uneven || in.Repeats > 0) {
-		return slices.Min(counts), total
-	}
-	return mentioned, total
 }

@@ -177,7 +177,7 @@ func TestQuantiles(t *testing.T) {
 		v = append(v, result.Int(100-i))
 	}
 	v[0] = result.Never
-	d := distributionOf("failover", v)
+	d := distributionOf("rpo", v)
 	require.Equal(t, []result.Number{result.Int(1), result.Int(50), result.Int(90), result.Int(99), result.Never}, []result.Number{d.Min, d.P50, d.P90, d.P99, d.Max})
 	require.Equal(t, 1, d.Never)
 	last := d.chart("s", language("en")).Bars

@@ -6,7 +6,6 @@ import (
 	"flag"
 	"fmt"
 	"maps"
-	"math"
 	"slices"
 	"strings"
 	"testing"
@@ -69,8 +68,9 @@ faults: [{at: 5s, action: kill, selector: consumer-0, permanent: true}]
 	require.NoError(t, err)
 
 	r := file.Results[0]
-	assert.Zero(t, r.Metrics["deliveries_resumed"])
-	assert.Greater(t, duration(r.Metrics["deliveries_stopped"]), 20*time.Second)
+	reads, _ := impact.MeasureService(r, result.ReadSide)
+	assert.True(t, reads.Stopped.Open)
+	assert.Greater(t, duration(r.Metrics["reads_stopped"]), 14*time.Second, "the rest of the load")
 	assert.Empty(t, compareStops(sc, r, f))
 }
 
@@ -137,16 +137,11 @@ func duration(n result.Number) time.Duration {
 	return time.Duration(n) * (time.Second / time.Duration(result.Int(1)))
 }
 
-// compare lists where the result differs from the history. Counts have to be equal. Downtime has to equal the longest
-// stall within the limit of a wait or 10 %, with four exceptions that need the ledger's judgement:
-//   - a stall may be reported as degraded service or lag instead;
-//   - it may end when its producer begins to work off its backlog;
-//   - that of an unconfirmed message may be reported as write downtime;
-//   - several stalls may be one incident if the trouble never ceased.
+// compare lists where the result differs from the history. Counts have to be equal.
 func (s *trust) compare(t *testing.T, sc *scenarios.Scenario, r *result.Result, history []byte) (differences []string) {
 	f, err := readHistory(history, time.Duration(sc.SLO), time.Duration(sc.Duration))
 	require.NoError(t, err)
-	differences = falseStatements(r, f)
+	differences = falseStatements(r)
 	if want, slack, known := scheduled(sc); known && max(r.Ledger.Writes.Due-want, want-r.Ledger.Writes.Due) > slack {
 		differences = append(differences, fmt.Sprintf("%d messages were due, and %d by the scenario's rates", r.Ledger.Writes.Due, want))
 	}
@@ -165,75 +160,96 @@ func (s *trust) compare(t *testing.T, sc *scenarios.Scenario, r *result.Result, 
 		}
 		f.reads.stillWaiting(reads.Subscriber, reads.Waiting)
 	}
-	for side, traffic := range map[result.Side]*traffic{result.WriteSide: &f.writes, result.ReadSide: &f.reads} {
-		longest := func(kind result.IncidentKind) time.Duration {
-			return duration(r.Metrics[result.IncidentMetric(side, kind)])
-		}
-		until := time.Duration(math.MaxInt64)
-		if side == result.WriteSide {
-			until = time.Duration(sc.Duration)
-		}
-		worst, on, limit := traffic.longestStall(time.Duration(sc.Warmup), until)
-		stall := worst.to - worst.from
-		down, slow := longest(result.Down), max(longest(result.Degraded), longest(result.Lagging))
-		if down == 0 && stall == 0 {
-			continue
-		}
-		s.downtimes++
-		switch margin := max(limit, time.Duration(sc.SLO), stall/10); {
-		case (down-stall).Abs() <= margin || (stall <= 2*limit && down == 0):
-			s.equal++
-		case down < stall && (slow >= stall-margin || stall <= 2*limit):
-		case down < stall && side == result.WriteSide && stall-down <= max(2*limit, down/4) && traffic.resumed(on, worst)-worst.from <= down+margin:
-		case down < stall && worst.unconfirmed && slices.ContainsFunc(r.Incidents, func(in result.Incident) bool {
-			return in.Side == result.WriteSide && in.Kind == result.Down && duration(in.From) <= worst.from+margin && duration(in.To) >= worst.to-margin
-		}): // the history cannot tell whether such a message waited before or after it reached the broker
-		case down > stall && down <= traffic.longestTrouble()+margin:
-		default:
-			differences = append(differences, fmt.Sprintf("%s_downtime is %s (degraded or lagging %s), and the longest stall in the history %s (%v, from %s)",
-				side, down, slow, stall, on, worst.from))
-		}
-	}
-	return append(differences, compareStops(sc, r, f)...)
+	return slices.Concat(differences, compareAvailability(sc, r, f), s.compareOutages(sc, r, f), compareStops(sc, r, f))
 }
 
-// compareStops checks the stops against the history. That of writes has to equal the longest wait in a silence. The history does
-// not show whom a message that was never stored was meant for, so it only bounds the stop of deliveries and their joined downtime.
+// compareAvailability counts the writes that were acknowledged in time. The history does not show the weight of an unscheduled message.
+func compareAvailability(sc *scenarios.Scenario, r *result.Result, f *figures) (differences []string) {
+	var due, inTime int64
+	for l, waits := range f.writes.waits {
+		for _, w := range waits {
+			if w.from < time.Duration(sc.Warmup) || w.from >= time.Duration(sc.Duration) {
+				continue
+			}
+			due++
+			if !w.bad(f.writes.limitOf(l)) {
+				inTime++
+			}
+		}
+	}
+
+	_, _, isScheduled := scheduled(sc)
+	if got, want := r.Metrics["write_availability"], result.Percent(inTime, due); isScheduled && got != want {
+		differences = append(differences, fmt.Sprintf("write_availability is %s, and %s in the history", got, want))
+	}
+	return differences
+}
+
+// compareOutages bounds the longest outage of each side. It is at most as long as the trouble in the history, which for reads includes
+// that of writes. It is at least the longest stall of a lane, within the limit of a wait or 10 %, apart from what the history cannot tell:
+//   - a lane that only awaits its turn is not down, so its stall is reported as degraded service or lag;
+//   - a stall ends when its producer begins to work off its backlog.
+func (s *trust) compareOutages(sc *scenarios.Scenario, r *result.Result, f *figures) (differences []string) {
+	for side, traffic := range map[result.Side]*traffic{result.WriteSide: &f.writes, result.ReadSide: &f.reads} {
+		worst, on, limit := traffic.longestStall(time.Duration(sc.Warmup), time.Duration(sc.Duration-sc.SLO))
+		stall, outage := worst.to-worst.from, duration(r.Metrics[string(side)+"_outage"])
+		if outage == 0 && stall == 0 {
+			continue
+		}
+
+		var slow time.Duration
+		for _, in := range r.Incidents {
+			if in.Side == side && in.Kind != result.Down {
+				slow = max(slow, duration(in.Length()))
+			}
+		}
+		trouble := f.writes.listTrouble()
+		if side == result.ReadSide {
+			trouble = append(trouble, f.reads.listTrouble()...)
+		}
+
+		s.downtimes++
+		switch margin := max(limit, time.Duration(sc.SLO), stall/10); {
+		case (outage-stall).Abs() <= margin || (stall <= 2*limit && outage == 0):
+			s.equal++
+		case outage < stall && (slow >= stall-margin || stall <= 2*limit):
+		case outage < stall && side == result.WriteSide && traffic.resumed(on, worst)-worst.from <= outage+margin:
+		case outage > stall && outage <= measureLongest(trouble, max(traffic.largestLimit(), time.Duration(sc.SLO)))+margin:
+		default:
+			differences = append(differences, fmt.Sprintf("%s_outage is %s (degraded or lagging %s), and the longest stall in the history %s (%v, from %s)",
+				side, outage, slow, stall, on, worst.from))
+		}
+	}
+	return differences
+}
+
+// compareStops checks the stops against the history. That of writes has to equal the longest wait in a silence, joined with those that follow
+// it within the SLO. The history does not show whom a message that was never stored was meant for, so the silences only bound the stop of reads.
 func compareStops(sc *scenarios.Scenario, r *result.Result, f *figures) (differences []string) {
-	from, until := time.Duration(sc.Warmup), time.Duration(sc.Duration)
-	check := func(metric string, side *traffic, least, most time.Duration) {
+	from, slo := time.Duration(sc.Warmup), time.Duration(sc.SLO)
+	check := func(metric string, side *traffic, certain, possible []wait) {
+		isEndOfLoad := func(w wait) bool { return w.from >= time.Duration(sc.Duration)-slo }
+		least := measureLongest(slices.DeleteFunc(slices.Clone(certain), isEndOfLoad), -1)
+		most := measureLongest(possible, slo)
+
 		value, measured := r.Metrics[metric]
-		margin := 2*slices.Max(append(slices.Collect(maps.Values(side.limit)), time.Duration(sc.SLO))) + least/10
+		margin := 2*max(side.largestLimit(), slo) + least/10
 		if got := duration(value); measured && (got < least-margin || got > most+margin) {
 			differences = append(differences, fmt.Sprintf("%s is %s, and %s to %s in the history", metric, got, least, most))
 		}
 	}
-	all := func(lane) bool { return true }
-	last := until - time.Duration(sc.SLO) // a silence that begins later is the end of the load
-	least, _ := f.writes.longestSilence(from, last, all)
-	most, _ := f.writes.longestSilence(from, until, all)
-	check("writes_stopped", &f.writes, least, most)
+	waited, _ := f.writes.listSilences(from, slo, func(lane) bool { return true })
+	check("writes_stopped", &f.writes, waited, waited)
 
 	// A group that starts in the drain reads old messages, which ends no stop of the others.
 	duringLoad := func(l lane) bool { return f.duringLoad[l.owner] }
 	canFinish := func(l lane) bool { return duringLoad(l) && f.canFinish[l.owner] } // the time to process a message is no stop
-	least, _ = f.reads.longestSilence(from, last, canFinish)
-	if r.Metrics["deliveries_resumed"] == 0 { // the history cannot tell for how long a message waited that was never delivered
-		least = 0
+	waited, _ = f.reads.listSilences(from, slo, canFinish)
+	if reads, _ := impact.MeasureService(r, result.ReadSide); reads.Stopped.Open { // the history cannot tell for how long such a message waited
+		waited = nil
 	}
-	_, silent := f.reads.longestSilence(from, until, duringLoad)
-	check("deliveries_stopped", &f.reads, least, silent)
-	for l := range f.reads.waits {
-		_, own := f.reads.longestSilence(from, math.MaxInt64, func(other lane) bool { return other == l })
-		silent = max(silent, own)
-	}
-	var down time.Duration
-	for _, in := range r.Incidents {
-		if in.Side == result.ReadSide && in.Kind == result.Down && !impact.IsStray(&in) {
-			down = max(down, duration(in.Length()))
-		}
-	}
-	check("delivery_downtime", &f.reads, down, max(down, silent))
+	_, silent := f.reads.listSilences(from, slo, duringLoad)
+	check("reads_stopped", &f.reads, waited, silent)
 	return differences
 }
 

@@ -11,4 +11,4 @@ streams:
       - {group: g, start: 9s}
 faults:
   - {at: 5s, duration: 2s, action: stop, selector: n1}
-expect: {all: [read_lagging > 2s]}
+expect: {all: [read_outage > 2s]}

@@ -36,4 +36,4 @@ operations:
   - {at: 18773ms, do: add-write-perm, group: a}
 expect:
   all:
-    - {check: delivery_downtime in 23s..25s, because: "the master is paused for 23.2 s, and a consumer leaves it at its next route poll, 2 s later"}
+    - {check: read_outage in 23s..25.2s, because: "the master is paused for 23.2 s, and a consumer leaves it at its next route poll, 2 s later"}
