@@ -83,7 +83,7 @@ func TestDefectsOfAnAuditAreCompared(t *testing.T) {
 	sarif := requireReplacedUnlessEdited(t, audit+dir+"/audit.json", eleventh+"marked/sarif")
 	require.Contains(t, sarif, `"ruleId": "kafka/known-defect"`, "code hosts keep the state of an alert under this ID")
 
-	compare := "compare " + eleventh + "defect-audit.json " + dir + "/audit.json"
+	compare := compareWithNew + eleventh + "defect-audit.json " + dir + "/audit.json"
 	out, code := mqsim(t, compare)
 	require.Equal(t, 1, code, out)
 	out, code = mqsim(t, compare+" --accept "+eleventh+"accepted.txt")

@@ -43,6 +43,13 @@ systems: {kafka: {version: "4.1"}}
 streams: [{name: t, partitions: 1, producers: [{rate: max, send: sync}], consumers: [{}]}]
 faults: [{at: 8s, duration: 3s, action: power-loss, selector: brokers, mode: all}]`), 0o600))
 	commands = append(commands, "run "+costly+" --other-seeds 0 -q -f json --summary")
+
+	// A consumer that dies for good gives every seed an open outage.
+	const dies = "}, {at: 11500ms, permanent: true, action: kill, selector: consumer-0}]"
+	text := strings.TrimSuffix(strings.TrimSpace(string(read(t, fifth+"loss-by-chance.yaml"))), "}]") + dies
+	endless := filepath.Join(t.TempDir(), "endless.yaml")
+	require.NoError(t, os.WriteFile(endless, []byte(text), 0o600))
+	commands = append(commands, "run "+endless+" --other-seeds 3 --advice off -q -f json --summary --set slo=5500ms --set duration=20s")
 	requireKeysStay(t, strings.Join(commands, "\n"), files...)
 }
 
@@ -53,7 +60,7 @@ func TestExactComparisonKeepsItsKeysAndExitCodes(t *testing.T) {
 
 	changed := filepath.Join(t.TempDir(), "new.json")
 	out, code = mqsim(t, "run leader-dies.yaml -q --other-seeds 0 --set kafka.producer.acks=1 -f baseline -o "+changed)
-	require.Zero(t, code, out)
+	require.Equal(t, 1, code, "its bound on write_outage is from when that ignored a single producer\n%s", out)
 	out, code = mqsim(t, "compare --exact --changed -f json "+baseline+" "+changed)
 	require.Equal(t, 1, code, out)
 	was, now := shapes{}, shapes{}

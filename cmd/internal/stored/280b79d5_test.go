@@ -36,7 +36,7 @@ func TestCasesMeanTheSame(t *testing.T) {
 	requireKeysStay(t, "run "+eighth+"cases.yaml -q -f json --summary --out json="+file, eighth+"cases-result.json")
 	require.Equal(t, listRuns(readBaseline(t, old+eighth+"cases-result.json")), listRuns(readBaseline(t, file)))
 
-	out, code := mqsim(t, "compare "+eighth+"cases-baseline.json "+file)
+	out, code := mqsim(t, compareWithNew+eighth+"cases-baseline.json "+file)
 	require.Zero(t, code, out)
 }
 
@@ -55,7 +55,7 @@ func TestExtentOfAnAuditIsCompared(t *testing.T) {
 	out, code := mqsim(t, "audit --fail-on none "+dir+"/server.properties --nodes 3 --acks 1 -q -f json --ignore followers-behind -o "+dir+"/audit.json")
 	require.Zero(t, code, out)
 
-	out, code = mqsim(t, "compare -f json "+eighth+"audit.json "+dir+"/audit.json")
+	out, code = mqsim(t, compareWithNew+"-f json "+eighth+"audit.json "+dir+"/audit.json")
 	require.Equal(t, 1, code, out)
 	require.Contains(t, out, `"replicas:offsets.topic.replication.factor"`)
 }

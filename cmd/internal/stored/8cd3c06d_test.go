@@ -23,7 +23,7 @@ func TestRecordOfAnAuditIsCompared(t *testing.T) {
 	out, code := mqsim(t, "audit --fail-on none "+second+"server.properties --nodes 3 --acks 0 -q -f json --ignore followers-behind -o "+changed)
 	require.Zero(t, code, out)
 
-	out, code = mqsim(t, "compare --fail-on-loss "+seventh+"audit.json "+changed)
+	out, code = mqsim(t, compareWithNew+"--fail-on-loss "+seventh+"audit.json "+changed)
 	require.Equal(t, 1, code, out)
 	require.Contains(t, out, "acks 1 -> 0")
 }

@@ -21,7 +21,7 @@ func TestStorageOfAnAuditIsCompared(t *testing.T) {
 	out, code := mqsimIn(t, old+tenth+"renamed-volume", "audit compose.yml --rate 1 -q -f json -o "+file)
 	require.Less(t, code, 2, out)
 
-	out, code = mqsim(t, "compare "+tenth+"storage-audit.json "+file)
+	out, code = mqsim(t, compareWithNew+tenth+"storage-audit.json "+file)
 	require.Equal(t, 1, code, out)
 	require.Contains(t, out, "volume=shop_orders")
 }

@@ -42,6 +42,9 @@ func storedSince(first, name string) (files []string) {
 	return files
 }
 
+// compareWithNew compares a stored file with one of today. Their availability cannot be compared, which alone would give the exit code 1.
+const compareWithNew = "compare --fail-on-incomplete=false "
+
 func TestMain(m *testing.M) { testscript.Main(m, map[string]func(){"mqsim": cli.Main}) }
 
 // mqsim runs a command line in the folder of the old files and gives what it printed and its exit code.
@@ -79,7 +82,7 @@ func TestCommandsAndFlagsAreAccepted(t *testing.T) {
 	}
 }
 
-// A run of today has the numbers that it had.
+// A run of today has the numbers that it had, apart from those whose definition 0.9.0 has changed.
 func TestNumbersAreTheSame(t *testing.T) {
 	differ := newDifferences(t, func(run string) bool { return strings.HasPrefix(run, "leader-dies/") })
 	sc := load(t, "leader-dies.yaml", read(t, "leader-dies.yaml"))
@@ -99,7 +102,7 @@ func TestNumbersAreTheSame(t *testing.T) {
 			differ.add(run, "digest", w.Digest, n.Digest)
 		}
 		for _, metric := range w.Metrics.Names() {
-			if value, ok := n.Metrics[metric]; !ok || value != w.Metrics[metric] {
+			if value, ok := n.Metrics[metric]; !result.IsRedefined(metric) && (!ok || value != w.Metrics[metric]) {
 				differ.add(run, metric, w.Metrics[metric], value)
 			}
 		}

@@ -72,7 +72,7 @@ func TestDeclaredQueuesOfAnAuditAreCompared(t *testing.T) {
 	out, code := mqsimIn(t, old+ninth+"against/after", "audit --fail-on none dev --rate 1 -q -f json -o "+file)
 	require.Zero(t, code, out)
 
-	out, code = mqsim(t, "compare -f json "+ninth+"declared-audit.json "+file)
+	out, code = mqsim(t, compareWithNew+"-f json "+ninth+"declared-audit.json "+file)
 	require.Equal(t, 1, code, out)
 	require.Contains(t, out, `"deleted:orders"`)
 }

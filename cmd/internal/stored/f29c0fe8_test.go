@@ -44,7 +44,7 @@ var adviceOfOtherSeed = regexp.MustCompile(`spread\.(loss|others\[\])\.advice`)
 
 func requireDocumentedKeys(t *testing.T, now, was shapes) {
 	t.Helper()
-	require.Subset(t, slices.Collect(maps.Keys(now)), was.documented(t))
+	require.Empty(t, slices.DeleteFunc(was.documented(t), func(place string) bool { return now[place] }), "these keys are missing")
 }
 
 func TestCapacityKeepsItsKeys(t *testing.T) {

@@ -64,8 +64,23 @@ sections:
       - reads.lost, reads.skipped, reads.waiting: those that were lost, skipped, and unread at the end
       - reads.released: those that were filtered, dead-lettered, compacted or removed by retention, by reason
 
-  - heading: "### Downtime"
-    text: An entry of `incidents` is a period in which writes or reads were impaired. It also names the partitions, the clients and their share of the traffic.
+  - heading: "### Outages"
+    text: >-
+      An entry of `outages` is a period in which some client was [down](metrics.md). The downtime of a side is their sum.
+      In a file from before 0.9.0, it is a gap between two successes.
+    at: result.results.outages
+    keys:
+      - kind: "`write` or `read`"
+      - from, to: its period
+      - scope: "`full` if everybody was down at some time in it, and otherwise `partial`"
+      - share: the percentage of the load in that period that it hit
+      - stopped: the longest time in it in which everybody was down
+      - open: no success ended it, so its length is a lower bound
+
+  - heading: "### Incidents"
+    text: >-
+      An entry of `incidents` is a period in which writes or reads were impaired, with its causes.
+      It also names the partitions, the clients and their share of the traffic.
     at: result.results.incidents
     keys:
       - side: whether writes or reads were impaired
@@ -246,7 +261,7 @@ sections:
 
 # Keys that need no row, or belong to a format without a table.
 further: [
-  against, agrees, attempted, brokers, capacity, complete, corrupted, differs, dir, down, en, expired, extra, failed_sends, failover, file, given_up,
+  against, agrees, attempted, brokers, capacity, complete, corrupted, differs, dir, down, en, expired, extra, failed_sends, file, given_up,
   incomparable, kafka, max, mqsim_checksum, mqsimNote, never, offered_rate, offset, ok, phantom, picture, planned, problems, random, rate, record,
   rejected, returned, sustainable_throughput, target, throughput, throughput_bytes, unrecovered, vary, what, write_downtime, zh
 ]
