@@ -153,7 +153,7 @@ func deployments() map[string]*deployment {
 	}
 }
 
-// With the printed fixes, an audit finds nothing more to fix, and run agrees on ten seeds of the scenario that import writes.
+// With the printed fixes, an audit finds nothing more to fix than their stated costs, and run agrees on ten seeds of the scenario that import writes.
 func TestFollowingTheFixesClosesTheLoop(t *testing.T) {
 	testflag.Long(t)
 	for name, d := range deployments() {
@@ -169,6 +169,7 @@ func TestFollowingTheFixesClosesTheLoop(t *testing.T) {
 				d.follow(t, f)
 			}
 			inv, p := d.read(t)
+			fixesCost := false // an audit seeks no fix for the cost of a fix, so only the next one can find that, and those that build on it
 			for _, f := range audited(t, p, maxFixes).Findings {
 				if f.ID == auditrecord.KnownDefect { // only another version ends it
 					require.Subset(t, first.Record.Subjects[f.ID], f.Checks, "no fix brings a defect")
@@ -182,7 +183,8 @@ func TestFollowingTheFixesClosesTheLoop(t *testing.T) {
 					return strings.Contains(before.Price.En, "if "+strings.ToLower(f.Title.En)+",")
 				}
 				wasTold := slices.ContainsFunc(findings, hadNoFix) || slices.ContainsFunc(findings, wasCost)
-				require.True(t, !hasFix(f) && wasTold, "%s remains: %v", f.Title.En, f.Change)
+				fixesCost = fixesCost || (hasFix(f) && slices.ContainsFunc(findings, wasCost))
+				require.True(t, wasTold && (!hasFix(f) || fixesCost), "%s remains: %v", f.Title.En, f.Change)
 			}
 
 			sc, problems := scenarios.Load("imported.yaml", []byte(inv.Scenario(d.files, "en").String()))
