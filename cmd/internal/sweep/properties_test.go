@@ -393,6 +393,7 @@ func checkSuffered(t *testing.T, runs []observation) {
 				continue
 			}
 
+			require.NotEmpty(t, in.Clients, "seed %d: writes are down from %s to %s, but for no producer", o.Seed, in.From, in.To)
 			limit := o.history.writes.limit[in.Clients[0]]
 			calmSince, served := duration(in.From), 0
 			for _, w := range o.history.writes.collectWaits(in.Clients...) {
