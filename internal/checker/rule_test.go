@@ -27,9 +27,9 @@ const (
 
 // awaited is a message as one client awaits it.
 type awaited struct {
-	client, partition int
-	due, end          int64
-	served            bool
+	client, producer, partition int
+	due, end                    int64
+	served                      bool
 }
 
 func (m awaited) isLate() bool { return !m.served || m.end-m.due > ruleSLO }
@@ -70,8 +70,11 @@ func findDown(all []awaited, client, partition int) (down []stretch) {
 	own := slices.DeleteFunc(slices.Clone(all), func(m awaited) bool {
 		return (client != everyone && m.client != client) || (partition != everyone && m.partition != partition)
 	})
-	successes := []int64{-ruleEnd, 10 * ruleEnd}
+	successes, lateProducers := []int64{-ruleEnd, 10 * ruleEnd}, map[int]bool{}
 	for _, m := range own {
+		if m.isLate() {
+			lateProducers[m.producer] = true
+		}
 		if m.served {
 			successes = append(successes, m.end)
 		}
@@ -87,7 +90,7 @@ func findDown(all []awaited, client, partition int) (down []stretch) {
 				waits = append(waits, stretch{max(m.due, last), min(m.end, next)})
 			}
 		}
-		for _, w := range joinStretches(waits, max(ruleSLO, 2*findUsualInterval(all, client, partition))) {
+		for _, w := range joinStretches(waits, max(ruleSLO, 2*findUsualInterval(all, client, partition)*int64(len(lateProducers)))) {
 			if w.to-w.from <= ruleSLO {
 				continue
 			}
@@ -161,13 +164,13 @@ func (r *drawnRun) drawMessage(t *rapid.T, due int64) {
 	}
 	r.h.BeginSend(id, sim.Time(due)*sim.Microsecond, sim.Time(due)*sim.Microsecond, 0, int32(partition), false)
 	r.events = append(r.events, drawnEvent{answered, func(at sim.Time) { r.h.EndSend(id, at, answer) }})
-	r.writes = append(r.writes, awaited{producer, partition, due, answered, fate != "failed"})
+	r.writes = append(r.writes, awaited{producer, producer, partition, due, answered, fate != "failed"})
 	if fate == "read" || fate == "unread" {
 		r.h.AuditRead(0, int32(partition), -1, id, true)
 	}
 
 	for group := range 2 {
-		m := awaited{group, partition, due, answered, fate == "read"}
+		m := awaited{group, producer, partition, due, answered, fate == "read"}
 		switch fate {
 		case "unread":
 			m.end = ruleEnd

@@ -73,7 +73,9 @@ func (l *Ledger) listIncidents(side result.Side, f, whole *outage.Figures) (list
 	t.addSlowService(slow)
 
 	for _, in := range t.incidents {
-		list = append(list, t.finish(in))
+		if len(in.parts) > 0 { // else it is a whole client's, whose messages are all told with their partitions
+			list = append(list, t.finish(in))
+		}
 	}
 	return list
 }

@@ -27,6 +27,7 @@ type lane struct {
 
 	// waits are those of late messages, and stored the parts in which a consumer could have had the message.
 	waits, stored []wait
+	producers     map[uint32]bool // of the late messages
 	spans         []*Span
 }
 
@@ -89,6 +90,11 @@ func (n *lane) findSilence(t sim.Time) int {
 
 // wait enters a late message, if it has met a silence. It waits no longer once a later message has been served.
 func (n *lane) wait(m *Message) {
+	if n.producers == nil {
+		n.producers = map[uint32]bool{}
+	}
+	n.producers[m.ID.Producer()] = true
+
 	w := wait{from: m.Since, to: m.End, last: m}
 	if n.part != Anywhere {
 		w.from = m.Sent

@@ -258,14 +258,15 @@ func (f *Figures) selectCounted(list []Outage) (counted, trailing []Outage) {
 }
 
 // findLongestBreak returns how far apart two failures can be and still show that a lane was down between them: twice the usual time
-// between two of its messages. After a longer break, its client has paused or has avoided the partition.
+// between two of its messages. After a longer break, its client has paused or has avoided the partition. Several producers can send in
+// step, so each counts for itself.
 func (f *Figures) findLongestBreak(n *lane) sim.Time {
 	load, partitions := n.load, 1
 	if n.part != Anywhere {
 		c := &f.clients[n.client]
 		load, partitions = c.anywhere.load, len(c.byPart)
 	}
-	return max(n.limit, 2*f.LoadEnd/sim.Time(max(load, 1))*sim.Time(partitions))
+	return max(n.limit, 2*f.LoadEnd/sim.Time(max(load, 1))*sim.Time(partitions*len(n.producers)))
 }
 
 // measureUnseen returns for how long after a span nothing shows that its client worked again.

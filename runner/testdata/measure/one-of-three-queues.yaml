@@ -1,4 +1,4 @@
-# Each producer has a queue of its own, and one of them is dead for 30 s. Its sends fail before they reach any queue.
+# Three producers take three queues in turn, and so fail in bursts while one of these is dead for 30 s.
 name: one-of-three-queues
 duration: 60s
 streams: [{name: orders, partitions: 3, producers: [{count: 3, rate: 6}], consumers: [{count: 3}]}]
