@@ -44,8 +44,8 @@ func (l *Ledger) isFailing(producer int32, part uint32) bool {
 // patience is after how many successes for each of its partitions a producer has given up the one that it no longer tries.
 const patience = 10
 
-// judgeLastSends lets the last sends of a producer stand in for final ones, which a served session lacks. A partition still fails if
-// the producer has come back to it in vain, unless it has since given the partition up or seen another one recover.
+// judgeLastSends lets the last sends of a producer stand in for final ones, which a served session and a dead producer lack. A partition still
+// fails if the producer has come back to it in vain, unless it has since given the partition up or seen another one recover.
 func (l *Ledger) judgeLastSends(producer int) finalSends {
 	type failures struct{ first, last int } // as the number of successes before each
 	failing := map[uint32]failures{}
@@ -68,7 +68,9 @@ func (l *Ledger) judgeLastSends(producer int) finalSends {
 		}
 	}
 
-	out := finalSends{failed: map[uint32]bool{}, anyPassed: endsServed && l.h.Producers[producer].AbsentSince == 0}
+	sends, missed := l.h.Sends(producer), l.missed[producer]
+	isGone := l.h.Producers[producer].AbsentSince > 0 || (endsServed && len(missed) > 0 && missed[len(missed)-1].Due > sends[len(sends)-1].Due)
+	out := finalSends{failed: map[uint32]bool{}, anyPassed: endsServed && !isGone}
 	partitions := len(l.index.PartsOf(l.h.Producers[producer].Stream))
 	for part, f := range failing { //mqsim:unordered into a map
 		out.failed[part] = part != workload.NoPart && f.first < f.last && repaired <= f.last && successes-f.last < patience*partitions

@@ -136,6 +136,7 @@ func TestWhetherWritesHaveRecovered(t *testing.T) {
 			}
 		}, false},
 		"the load ends before the last two messages are sent": {1, func(m *message, i, of int) { m.unsent = i >= of-2 && m.due > 59*s }, true},
+		"the producer dies for good":                          {1, func(m *message, _, _ int) { m.unsent = m.due > 30*s }, false},
 		"three of four sends are refused, and the last succeeds": {1, func(m *message, i, _ int) {
 			if i%4 < 3 {
 				refuse(m)
