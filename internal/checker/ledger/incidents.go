@@ -22,11 +22,38 @@ func (l *Ledger) Incidents(writes, reads *outage.Figures) []result.Incident {
 	if len(reads.Late) > 0 {
 		// What keeps a message from being stored is told as an incident of writes.
 		stored := reads.Traffic
-		stored.Messages = func(yield func(*outage.Message) bool) { l.yieldReads(true, yield) }
+		stored.Messages = l.yieldStored
 		list = append(list, l.listIncidents(result.ReadSide, outage.Measure(stored, nil), reads)...)
 	}
 	slices.SortStableFunc(list, func(a, b result.Incident) int { return cmp.Compare(a.From, b.From) })
 	return list
+}
+
+// yieldStored yields the waits for stored messages. They include the confirmed messages that were dropped while their partition
+// could not be read anyway, or else reads would seem to resume when the drops begin.
+func (l *Ledger) yieldStored(yield func(*outage.Message) bool) {
+	for _, r := range l.readers {
+		for _, m := range r.unserved {
+			s := l.h.Send(m.ID)
+			isDropped := m.Stored == workload.Never && s != nil && s.Outcome() == models.Acked && !l.h.Producers[m.ID.Producer()].Unconfirmed
+			if !isDropped || !r.isUnreachable(s, m.End, m.End+l.run.SLO) {
+				continue
+			}
+
+			m.Since, m.Sent = m.End, m.End
+			m.Part = m.ServedBy
+			if !yield(&m) {
+				return
+			}
+		}
+	}
+
+	l.yieldReads(true, func(m *outage.Message) bool {
+		if s := l.h.Send(m.ID); m.Served && s.Part != workload.NoPart && l.readers[m.Client].partOf(s.Part) == s.Part {
+			m.Part = s.Part // a dead letter has waited in the queue to which it was sent
+		}
+		return yield(m)
+	})
 }
 
 // incident is a result.Incident while its messages are counted.
