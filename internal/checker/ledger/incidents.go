@@ -166,13 +166,18 @@ func newCohort(o outage.Outage) *cohort {
 // findCohort returns the cohort to which the outage of one lane belongs, or nil. That of a whole client adds nothing to one that covers it.
 func (t *teller) findCohort(list []*cohort, own *cohort) *cohort {
 	meet := func(a, b [2]sim.Time) bool { return max(a[0], b[0])-t.SLO <= min(a[1], b[1]) }
+	first := own.Spans[0]
+	wasDown := func(c *cohort) bool { return c.From-t.SLO <= own.From && own.From < c.To }
+	isTold := first.Part == outage.Anywhere && slices.ContainsFunc(list, wasDown) // so it must not backdate a later cohort
 	for _, c := range slices.Backward(list) {
+		if isTold && !wasDown(c) {
+			continue
+		}
 		if c.From <= own.To && own.From <= c.To && meet(c.failed, own.failed) && meet(c.recovered, own.recovered) {
 			return c
 		}
 	}
 
-	first := own.Spans[0]
 	for _, c := range list {
 		covers := first.Part == outage.Anywhere && c.From-t.SLO <= own.From && own.To <= c.To+t.SLO
 		if covers && slices.ContainsFunc(c.Spans, func(s *outage.Span) bool { return s.Client == first.Client }) {
