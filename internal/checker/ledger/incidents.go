@@ -267,6 +267,17 @@ func (t *teller) addSlowPeriod(slow []outage.Late, to sim.Time) {
 		return
 	}
 
+	isBehind := map[uint32]bool{} // at the end of the run
+	for _, m := range slow {
+		isBehind[m.Part] = isBehind[m.Part] || (isLag && !m.Served && m.End >= t.readers[m.Client].until)
+	}
+	behind := sliceutil.Filter(slow, func(m outage.Late) bool { return isBehind[m.Part] })
+	if len(behind) > 0 && len(behind) < len(slow) { // the other partitions have caught up
+		t.addSlowService(behind)
+		t.addSlowService(sliceutil.Filter(slow, func(m outage.Late) bool { return !isBehind[m.Part] }))
+		return
+	}
+
 	in := t.newIncident(result.Degraded, t.partyOf(slow[0].Client), max(0, slow[0].Sent), to)
 	for i := range slow {
 		t.count(in, &slow[i])
