@@ -52,7 +52,8 @@ func (l *lag) origin() blocker.Cause {
 func (l *lag) growth(start sim.Time) (g growth) {
 	onset := l.onset(l.lanes, l.from)
 	for _, k := range l.lanes {
-		f, down := l.flows[k], l.downtime(k)
+		f := l.flows[k]
+		down := slices.DeleteFunc(l.downtime(k), func(x span) bool { return x.From > l.from }) // these did not start the backlog
 		for _, a := range f.arriving(onset, l.to) {
 			stalled := slices.ContainsFunc(down, func(x span) bool { return x.From <= a.at && a.at <= x.To })
 			var counter *int
