@@ -1,4 +1,4 @@
-# The sends that a crashed producer abandons do not count against healthy partitions.
+# The sends that a crashed producer abandons are no downtime of healthy partitions.
 name: abandoned-sends-of-one-partition
 duration: 90s
 seed: 4
@@ -12,4 +12,4 @@ faults:
 x-must:
   - {side: write, kind: down, client: producer-0, partition: ev-1, partitions: 1, rule: common.network-partition}
 x-must-not:
-  - {side: write, partition: ev-0, from: ..24}
+  - {side: write, kind: down, partition: ev-0, from: ..24}

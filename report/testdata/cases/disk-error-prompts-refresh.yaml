@@ -1,4 +1,4 @@
-# An error for another partition makes the producer refresh its metadata.
+# An error for another partition makes the producer refresh its metadata. Only the sends that were under way wait for their timeout.
 name: disk-error-prompts-refresh
 duration: 110s
 systems:
@@ -9,6 +9,6 @@ faults:
   - {at: 15s, duration: 40s, action: pause, selector: "broker-2"}
   - {at: 25s, duration: 40s, action: disk-error, selector: "broker-1", disk: 0}
 x-must:
-  - {side: write, rule: kafka.request-to-former-leader}
+  - {side: write, kind: down, to: ..26, rule: kafka.request-to-former-leader}
 x-must-not:
-  - {side: write, setting: producer.request.timeout.ms, unexpired: false}
+  - {side: write, kind: down, setting: producer.request.timeout.ms, unexpired: false}

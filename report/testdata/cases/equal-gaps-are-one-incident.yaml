@@ -6,8 +6,7 @@ streams: [{name: o, partitions: 4, producers: [{rate: 50, send: sync, resend: un
 faults: [{at: 15s, duration: 12s, action: pause, selector: primary}]
 x-race:
   - {side: read, rule: rocketmq.slave-polling}
-  - {metric: read_outage, value: ..10}   # no queue waits for a rebalance, which would give it other gaps
 x-must:
-  - {side: read, kind: lagging, rule: rocketmq.slave-polling, partitions: 4}
+  - {side: read, kind: down, rule: rocketmq.slave-polling, partitions: 4}
 x-must-not:
-  - {side: read, rule: rocketmq.slave-polling, partitions: ..3}
+  - {side: read, rule: rocketmq.slave-polling, partitions: ..3, for: 5..}   # a queue that waits for a rebalance has other gaps, and less than one poll of 5 s

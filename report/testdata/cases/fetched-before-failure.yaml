@@ -1,4 +1,4 @@
-# A gap that ends with records fetched before the failure is lag.
+# A consumer that is busy with fetched records lags. Its partitions are down only once their broker has failed.
 name: fetched-before-failure
 duration: 90s
 systems:
@@ -8,4 +8,4 @@ faults: [{at: 30s, duration: 10s, action: wipe, selector: broker-1}, ]
 x-must:
   - {side: read, kind: lagging, from: ..10, to: 30..}
 x-must-not:
-  - {side: read, kind: down, from: ..35, length: ..10}
+  - {side: read, kind: down, from: ..29.9}

@@ -8,6 +8,6 @@ operations: [{at: 10s, do: restart, order: [broker-1, broker-2, broker-3], wait:
 x-race:
   - {side: write, kind: down, host: broker-3}
 x-must:
-  - {side: write, kind: down, rule: wait.critical-path, host: broker-3}
+  - {side: write, kind: down, rule: kafka.follower-stopping, host: broker-3}
 x-must-not:
   - {names: zookeeper.session.timeout.ms}

@@ -1,4 +1,4 @@
-# One producer writes to the other group for 10 s.
+# One producer writes to the other group for 10 s, so the end of the downtime is not when its writes resume.
 name: producer-resumes-in-between
 duration: 130s
 systems:
@@ -11,7 +11,7 @@ operations:
   - {at: 10s, do: wipe-write-perm, group: a}
   - {at: 65s, do: add-write-perm, group: a}
 x-must:
-  - {side: write, kind: down, entry: stands, client: producer-0, from: 49..51, length: ..40}
+  - {side: write, kind: down, entry: stands, client: producer-0, from: 49..51}
 x-must-not:
   - {blocker: unknown}
   - {side: write, kind: down, entry: resumed, client: producer-0, length: 40..}

@@ -10,6 +10,6 @@ faults:
   - {at: 25s, action: client-crash, selector: producer-0, duration: 5s}
 x-reruns: true
 x-must:
-  - {side: write, kind: down, needs: fault-1, remains: 4.5..5.5}
+  - {side: write, kind: down, client: producer-1, needs: fault-1, remains: ..1}
 x-must-not:
-  - {remains: 6..}
+  - {client: producer-1, remains: 1..}
