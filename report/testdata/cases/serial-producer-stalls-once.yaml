@@ -11,5 +11,5 @@ x-must:
   - {side: write, rule: kafka.request-to-former-leader, host: broker-1, setting: producer.request.timeout.ms}
   - {side: write, kind: down, entry: resumed, head-of-line: true, partitions: 4, length: 20..}
 x-must-not:
-  - {kind: degraded}
+  - {kind: degraded, from: ..29}   # after the partition, TCP backoff can slow the catching up
   - {event: resumed, names: orders-0}
