@@ -321,16 +321,20 @@ func (s *study) shorten(ctx context.Context) error {
 		return err
 	}
 	format := i18n.Msg("cuts the wait of messages for their consumers from %s to %s %s. Trade-off: %s")
+	measure := func(o outcome) result.Number { return o.effects[worst.effect].size }
 	if worst.symptom == writes {
 		format = "cuts the write downtime from %s to %s %s. Trade-off: %s"
+		measure = func(o outcome) result.Number { return o.downtime.Writes }
 	}
+
+	before := measure(s.after[worst.failure])
 	var left result.Number
 	for _, o := range found.after {
-		left = max(left, o.effects[worst.effect].size)
+		left = max(left, measure(o))
 	}
 	s.shorter = auditrecord.Advice{
 		Change: i18n.List(spelt(found.edits)), At: found.edits[0].current[0].At,
-		Why: i18n.Textf(format, duration(worst.size), duration(left), s.latest().like(s.failures[worst.failure]).condition(), found.tradeOff),
+		Why: i18n.Textf(format, duration(before), duration(left), s.latest().like(s.failures[worst.failure]).condition(), found.tradeOff),
 	}
 	s.shorter.Why = i18n.Join(sliceutil.AppendNew([]result.Text{s.shorter.Why}, found.declared.Note), ". ")
 	return nil
