@@ -11,11 +11,6 @@ blackout/rocketmq-failover:
   reason: >-
     The model loses what a slave had acknowledged and not yet flushed, a few milliseconds' worth, and on some seeds nothing.
     The real hosts are not stopped at one instant, so a flush can still save those messages. This is inferred, and not seen in a log.
-dead/rocketmq-sync-2m2s:
-  downtime: not compared
-  reason: >-
-    The producers avoid the dead master, and try it again now and then. The rule of that day joined those failures into outages of up to 39 s in the real run,
-    and 22 to 42 s in the model. Today they are many short outages. 67 real sends failed, and 43 to 65 were predicted.
 isolated/rocketmq-async:
   downtime: differs
   reason: >-
