@@ -9,6 +9,7 @@ import (
 
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
+	"github.com/mqsim/mqsim/sim"
 )
 
 // What ended the longest outage of a Kafka system, and what the report gives as the reasons.
@@ -33,9 +34,12 @@ func TestOutagesAndLossesAreExplainedByWhatHappened(t *testing.T) {
 		{"controller-outage", "kafka-then-follower-dies", "write", "ISR shrank", []string{dropped}},
 		{"unclean-election", "kafka-unclean", "write", "new leader", []string{session, removed, unclean}},
 		{"rack-power-loss", "kafka", "write", "ISR grew", []string{tooFew, pages}},
-		{"rolling-restart", "kafka", "write", "clients tried again", nil},
+		{"rolling-restart", "kafka", "write", "new leader", nil},
 	} {
 		sc := load(t, c.scenario)
+		if c.why == nil { // a controlled shutdown stalls sends for less than the default
+			sc.SLO = 50 * sim.Millisecond
+		}
 		r := run(t, Options{Scenarios: []*scenarios.Scenario{sc}, Systems: []string{c.system}}).Results[0]
 		var longest result.Outage
 		for _, o := range r.Outages {

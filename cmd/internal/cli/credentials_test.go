@@ -213,7 +213,7 @@ func TestAHiddenValueOfAnOldBaselineIsNoChange(t *testing.T) {
 	code, printed := runOnGitHub("run", "hidden.yaml", "--other-seeds", "0", "-f", "baseline", "-o", "new.json")
 	require.Equal(t, codeOK, code, printed)
 
-	for _, command := range []string{"compare 0.8.0-hidden.json new.json -f json", "report 0.8.0-hidden.json -f json"} {
+	for _, command := range []string{"compare 0.8.0-hidden.json new.json -f json --fail-on-incomplete=false", "report 0.8.0-hidden.json -f json"} {
 		code, printed = runOnGitHub(strings.Fields(command)...)
 		assert.Equal(t, codeOK, code, printed)
 		assert.NotContains(t, printed, planted)

@@ -17,12 +17,13 @@ func TestTheFirstScreenTellsWhatHappened(t *testing.T) {
 	out := failoverRun.print(t, "run", "failover")
 	rest := strings.Join(strings.Fields(out), " ")
 	for _, phrase := range []string{
-		"Injected: kill primary at 10 s for 45 s", "throughput",
-		"kafka 0 0 20/s writes 16–19 s", "rocketmq 0", "writes 47–50 s", "reads 15–25 s", "rabbitmq-classic 0", "rabbitmq-mirrored 0", "writes 0.4–0.9 s",
+		"Injected: kill primary at 10 s for 45 s",
+		"kafka 0 0 writes 16–19 s", "77–81% available", "rocketmq 0", "writes 47–50 s", "reads 23–49 s",
+		"rabbitmq-classic 0", "rabbitmq-mirrored 0", "writes 0 s", "throughput: kafka 20/s",
 		"kafka: no message was lost; writes were down for", "with ZooKeeper", "ZooKeeper session",
 		"nothing changes 0 0 19 s 17 s", "zookeeper.session.timeout.ms=6000", "Cost",
 		"rocketmq: no message was lost; writes were down for", "No writes", "no slave is promoted", "No reads",
-		"nothing changes 0 996 50 s 25 s", "automatic failover", "Cost: a migration",
+		"nothing changes 0 996 50 s 49 s", "automatic failover", "Cost: a migration",
 		"rabbitmq-classic: no message was lost; writes were down for", "no other node has the queue",
 		"quorum queues", "Cost: a migration", "its steps can cause downtime or loss",
 		"Lesson: Kafka elects a new leader", "--timeline", "See also: mqsim run production-crash",
@@ -71,7 +72,7 @@ func TestFailoverExpectsReadsFromTheSlave(t *testing.T) {
 	var printed strings.Builder
 	code := run(realEngine{}, append(args, "--set", "rocketmq.slaves=0"), streams{out: &printed, err: &printed, env: func(string) string { return "" }})
 	require.Equal(t, codeFail, code, printed.String())
-	require.Contains(t, printed.String(), "rocketmq: read_downtime")
+	require.Contains(t, printed.String(), "rocketmq: read_outage")
 }
 
 // A terminal gets the table before the fixes are tested, and in the end the same report as a pipe.

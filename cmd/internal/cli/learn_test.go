@@ -135,7 +135,7 @@ func TestProgressOfEachReleaseIsKept(t *testing.T) {
 func TestRunAnswersThePrediction(t *testing.T) {
 	for id, want := range map[string]string{
 		"M07": `written per second\nkafka-1-partition +7\d\d\nkafka-3-partitions +2,\d{3}\n`,
-		"M10": `(?s)write downtime\nkafka +1\d s\nrocketmq +3\d s\n.*in kafka: .*ZooKeeper.*in rocketmq: .*no slave`,
+		"M10": `(?s)longest write outage\nkafka +1\d s\nrocketmq +3\d s\n.*in kafka: .*ZooKeeper.*in rocketmq: .*no slave`,
 		"M11": `failed sends.*\nconsumer-down +0 s +0 `,
 	} {
 		p, _ := study.Lookup(id).Prediction("")
