@@ -31,7 +31,13 @@ func (l *Ledger) measureOwnTime(group, consumer int32, part uint32, from, to sim
 	}
 
 	c := &l.h.Consumers[consumer]
-	own = l.measureWork(consumer, to) - l.measureWork(consumer, from)
+	if c.Start > from { // a partition that it takes over may have been waiting for another busy member
+		for _, member := range l.index.Members(c.Group) {
+			own = max(own, l.measureWork(int32(member), min(to, c.Start))-l.measureWork(int32(member), from))
+		}
+	}
+
+	own += l.measureWork(consumer, to) - l.measureWork(consumer, from)
 	if last := c.ProcessAt(to); own > last && l.run.Unreachable != nil && part != workload.NoPart {
 		own = min(own, max(last, to-from-l.run.Unreachable(c.Group, part, from, to)))
 	}
@@ -82,14 +88,7 @@ func (l *Ledger) listWork() [][]work {
 		}
 	}
 
-	takesTime := make([]bool, len(l.h.Groups))
-	for _, c := range l.h.Consumers {
-		takesTime[c.Group] = takesTime[c.Group] || c.Process > 0
-	}
 	for i, c := range l.h.Consumers {
-		if c.Start > 0 && takesTime[c.Group] { // a partition that it takes over has been waiting for another busy member
-			all[i] = append(all[i], work{from: 0, to: c.Start})
-		}
 		if len(c.InHand) > 0 {
 			process(i, l.run.Ended)
 		}

@@ -36,7 +36,7 @@ func (l *Ledger) Traffic(side result.Side) outage.Traffic {
 	t.Messages = func(yield func(*outage.Message) bool) { l.yieldReads(false, yield) }
 	t.OwnTime = l.measureOwnTime
 	for _, p := range l.h.Producers {
-		t.LoadEnd = max(t.LoadEnd, l.run.Duration+p.Deferral)
+		t.LoadEnd = max(t.LoadEnd, min(l.run.Duration+p.Deferral, l.run.Ended))
 	}
 	for _, r := range l.readers {
 		t.Delays = append(t.Delays, r.delay)
@@ -108,6 +108,9 @@ func (l *Ledger) findRelease(id sim.MsgID, s *workload.Send) sim.Time {
 func (l *Ledger) yieldReads(storedOnly bool, yield func(*outage.Message) bool) {
 	var m outage.Message
 	emit := func() bool {
+		if m.Due > l.run.Ended { // its delay outlasts the run
+			return true
+		}
 		if storedOnly && m.Stored == workload.Never && !m.Served {
 			return true
 		}
