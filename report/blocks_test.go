@@ -33,7 +33,7 @@ faults: [{at: 5s, duration: 15s, action: kill, selector: brokers, mode: all}]`,
 		"writes are confirmed and dropped": {
 			`systems: {rabbitmq: {version: "3.10"}}
 faults: [{at: 5s, duration: 15s, action: kill, selector: primary}]`,
-			`rabbitmq 4\d\d \d 8\.\d/s writes 0 s \S+ reads 2\d\.\d s .* delivered nothing for 2\d s`,
+			`rabbitmq 4\d\d \d 8\.\d/s writes 0 s \S+ reads 2\d\.\d s .* reads were down for 2\d s .* no other node has the queue`,
 		},
 		"consumed messages lose every replica": {
 			`systems: {kafka: {version: "3.9", coordination: zookeeper}}
