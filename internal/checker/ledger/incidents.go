@@ -218,7 +218,25 @@ func (t *teller) isUnrecovered(s *outage.Span) bool {
 	if t.side == result.WriteSide {
 		return t.isFailing(s.Client, s.Part)
 	}
-	return s.Unseen == workload.Never
+	return s.Unseen == workload.Never && !t.isRepaired(s)
+}
+
+// isRepaired reports whether the failure that ended a subscriber's reads is over, and has left no stored message unread. No delivery can
+// show that, so the cluster is asked.
+func (t *teller) isRepaired(s *outage.Span) bool {
+	r := t.readers[s.Client]
+	if hasUnread := r.out.Waiting+r.out.Skipped > 0; hasUnread || t.run.Unreachable == nil {
+		return false
+	}
+
+	parts := []uint32{s.Part}
+	if s.Part == outage.Anywhere {
+		parts = r.parts
+	}
+	isUnreachable := func(at sim.Time) bool {
+		return slices.ContainsFunc(parts, func(part uint32) bool { return t.run.Unreachable(int(s.Client), part, at-t.SLO, at) > 0 })
+	}
+	return isUnreachable(s.To) && !isUnreachable(t.run.Ended)
 }
 
 // addSlowService adds the periods in which messages were late although their lane was not down. Each of them is so from Sent on.

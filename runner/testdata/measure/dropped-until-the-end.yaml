@@ -1,0 +1,8 @@
+# The node returns after the load. Its queue has dropped every message since the crash, so no delivery shows that reads work again.
+name: dropped-until-the-end
+duration: 20s
+streams: [{name: orders, producers: [{rate: 5, at: n2}], consumers: [{}]}]
+systems: {rabbitmq: {version: "3.10"}}
+faults: [{at: 5s, duration: 15s, action: kill, selector: primary}]
+allowProblems: {rabbitmq: [lost]}
+expect: {all: [lost > 0, read_outage >= 14s, problems == 0]}
