@@ -27,7 +27,8 @@ type shape struct {
 func crashShapes() []shape {
 	return []shape{
 		{system: "kafka", model: "kafka", from: 10_600, to: 24_800, how: "new leader", by: "failover", p50: 1100, p99: 4200, amplification: 203,
-			expect: []result.Expectation{{Check: "lost == 0", Pass: true, Actual: "0", Line: 52}, {Check: "write_outage in 12s..23s", Pass: true, Actual: "14.2 s", Line: 52}}},
+			expect: []result.Expectation{{Check: "lost == 0", Pass: true, Actual: "0", Line: 52},
+				{Check: "write_outage in 12s..23s", Pass: true, Actual: "14.2 s", Line: 52}}},
 		{system: "kafka-acks1", model: "kafka", from: 10_600, to: 24_800, how: "new leader", by: "failover", lost: 3, cause: "unreplicated-tail",
 			class: result.Allowed, allowed: "acks=1", p50: 700, p99: 3100, amplification: 203,
 			expect: []result.Expectation{{Check: "lost == 0", Pass: false, Actual: "3", Line: 58,

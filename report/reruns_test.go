@@ -55,7 +55,8 @@ func TestTheTableOfReruns(t *testing.T) {
 
 		// A row from before 0.9.0 has no availability.
 		"nothing changes 0 0 2.0 s 0 s degraded 40 s x=1": {
-			For: "write_degraded", Without: result.WorstSeed{Writes: result.Service{Stopped: result.Extent{Length: 2 * second}, Slow: result.Extent{Length: 40 * second}}},
+			For:     "write_degraded",
+			Without: result.WorstSeed{Writes: result.Service{Stopped: result.Extent{Length: 2 * second}, Slow: result.Extent{Length: 40 * second}}},
 		},
 		// An early release recorded only one metric.
 		"what if lost failed writes reads x=1 (write_downtime: 50.0 s → 7": {For: "write_downtime", Before: result.Int(50), Worst: result.Int(7)},

@@ -290,8 +290,7 @@ func (r *reader) accountUndelivered(id sim.MsgID, s *workload.Send) {
 		return
 	default:
 		r.out.Skipped++
-		isTakenByRival := (part == workload.NoPart || !r.offsets[part]) && r.h.ReceivedFrom(id, r.reads)
-		if !isTakenByRival {
+		if !r.isTakenByRival(id, part) {
 			r.addMissed(id, s)
 		}
 	}
@@ -304,6 +303,11 @@ func (r *reader) accountUndelivered(id sim.MsgID, s *workload.Send) {
 	if kind == result.HarmSkipped {
 		r.harms.keep(&f, id, part)
 	}
+}
+
+// isTakenByRival reports whether another subscriber has consumed a message from a queue that both read.
+func (r *reader) isTakenByRival(id sim.MsgID, part uint32) bool {
+	return (part == workload.NoPart || !r.offsets[part]) && r.h.ReceivedFrom(id, r.reads)
 }
 
 func (r *reader) release(reason string) {
