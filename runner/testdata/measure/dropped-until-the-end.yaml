@@ -4,5 +4,4 @@ duration: 20s
 streams: [{name: orders, producers: [{rate: 5, at: n2}], consumers: [{}]}]
 systems: {rabbitmq: {version: "3.10"}}
 faults: [{at: 5s, duration: 15s, action: kill, selector: primary}]
-allowProblems: {rabbitmq: [lost]}
-expect: {all: [lost > 0, read_outage >= 14s, problems == 0]}
+expect: {all: [lost > 0, read_outage >= 14s, {check: problems == 1, because: only the loss}]}
