@@ -1,6 +1,7 @@
 # Only a rerun shows that the client would otherwise have tried another broker group.
 name: reruns-find-a-quirk
 duration: 200s
+slo: 4s   # one send times out after 3 s even without the quirk
 systems:
   rocketmq: {version: "4.3", brokerGroups: 2, broker: {brokerRole: SYNC_MASTER}}
 streams:
