@@ -29,9 +29,9 @@ expect:
     - {check: violations == 0, because: "everything is read when the coordinator is back"}
   kraft-3.9:
     - {check: reads_stopped < 1.25 * writes_stopped, because: "once the dead broker is fenced, two partitions are read on, once in a poll()"}
-    - {check: read_outage >= 34s, because: "the third has another leader 7 s to 9 s after the crash, and is not read until the coordinator is back"}
+    - {check: read_outage in 34s..45s, because: "the third has another leader 7 s to 9 s after the crash, and is not read until the coordinator is back"}
   zookeeper-2.8:
-    - {check: reads_stopped >= 34s, because: "writes resume with the removal of the dead broker, 4 s to 8 s after the crash, but no partition keeps its epoch"}
+    - {check: reads_stopped in 34s..45s, because: "writes resume with the removal of the dead broker, 4 s to 8 s after the crash, but no partition keeps its epoch"}
   one-copy-2.8:
     - {check: reads_stopped < 2s, because: "nothing changes for the partitions of the other brokers, but that"}
   one-copy-2.4:
