@@ -50,6 +50,7 @@ func (x *execution) input() *checker.Input {
 	in.PromisesOf = x.promisesByProducer()
 	if x.sampler != nil && x.live == nil {
 		in.Unreachable, in.BlockedUntil = x.sampler.Log.Unreachable, x.sampler.Log.BlockedUntil
+		in.Stints = x.sampler.ListStints
 	}
 	if filter, ok := x.cluster.(models.Filter); ok && x.live == nil {
 		in.Subscribes = func(consumer, producer string) bool {

@@ -328,6 +328,9 @@ func (c Client) Busy() Cause {
 	return ruleSlowConsumer.At(c.Host, c.Host, c.Process)
 }
 
+// IsNewWork reports whether a cause says that its host, a consumer, is busy with messages that its group has not processed yet.
+func (c Cause) IsNewWork() bool { return c.Rule == ruleSlowConsumer }
+
 // BusyOr is Busy if the consumer has much to do or if other is no blocker, and otherwise other.
 func (c Client) BusyOr(other Cause) Cause {
 	if other.Found() && c.TimeFor(c.Unprocessed) < minWork {

@@ -100,6 +100,12 @@ func (c *ConsumerInfo) ProcessAt(t sim.Time) sim.Time {
 	return process
 }
 
+// Stint is a period in which one consumer held a partition for its group.
+type Stint struct {
+	Consumer int
+	From, To sim.Time
+}
+
 // GroupInfo is one group of consumers: each message is meant for one of them.
 type GroupInfo struct {
 	Name string

@@ -18,6 +18,18 @@ type work struct {
 	before   sim.Time // the length of all earlier ones
 }
 
+// reading is one partition as one subscriber reads it.
+type reading struct {
+	group int
+	part  uint32
+}
+
+// busyStint is a stint with the work of all earlier ones.
+type busyStint struct {
+	workload.Stint
+	before sim.Time
+}
+
 // measureOwnTime is outage.Traffic.OwnTime. Work on other messages is no excuse while a failure keeps the partition from being
 // read, or else a busy consumer would hide a dead partition.
 func (l *Ledger) measureOwnTime(group, consumer int32, part uint32, from, to sim.Time) (own sim.Time) {
@@ -31,17 +43,53 @@ func (l *Ledger) measureOwnTime(group, consumer int32, part uint32, from, to sim
 	}
 
 	c := &l.h.Consumers[consumer]
-	if c.Start > from { // a partition that it takes over may have been waiting for another busy member
-		for _, member := range l.index.Members(c.Group) {
-			own = max(own, l.measureWork(int32(member), min(to, c.Start))-l.measureWork(int32(member), from))
-		}
-	}
-
-	own += l.measureWork(consumer, to) - l.measureWork(consumer, from)
+	own = l.measureBusyTime(consumer, part, from, to)
 	if last := c.ProcessAt(to); own > last && l.run.Unreachable != nil && part != workload.NoPart {
 		own = min(own, max(last, to-from-l.run.Unreachable(c.Group, part, from, to)))
 	}
 	return own
+}
+
+// measureBusyTime is outage.Traffic.BusyTime. A partition that changes hands has also waited for its former holders.
+func (l *Ledger) measureBusyTime(consumer int32, part uint32, from, to sim.Time) sim.Time {
+	stints := l.listStints(reading{l.h.Consumers[consumer].Group, part})
+	ofHolders := l.measureHolders(stints, to) - l.measureHolders(stints, from)
+	return max(ofHolders, l.measureWork(consumer, to)-l.measureWork(consumer, from))
+}
+
+func (l *Ledger) listStints(k reading) []busyStint {
+	list, isKnown := l.stints[k]
+	if isKnown || l.run.Stints == nil || k.part == workload.NoPart {
+		return list
+	}
+
+	for _, s := range l.run.Stints(k.group, k.part) {
+		list = append(list, busyStint{Stint: s, before: l.measureHolders(list, s.From)})
+	}
+	l.stints[k] = list
+	return list
+}
+
+// measureHolders returns for how long the holders of a partition have worked until an instant. That includes the message in hand
+// at the end of a stint, which no delivery shows if the consumer has crashed.
+func (l *Ledger) measureHolders(stints []busyStint, until sim.Time) sim.Time {
+	i := sort.Search(len(stints), func(i int) bool { return stints[i].From >= until })
+	if i == 0 {
+		return 0
+	}
+
+	s := stints[i-1]
+	holder, lastBegan := int32(s.Consumer), max(s.From, s.To-l.findProcessTime(s.Consumer, s.To))
+	finished := l.measureWork(holder, min(until, lastBegan)) - l.measureWork(holder, s.From)
+	return s.before + finished + max(0, min(until, s.To)-lastBegan)
+}
+
+// findProcessTime returns how long a consumer needs for a message at an instant. It is 0 for one that hangs, since that is no work.
+func (l *Ledger) findProcessTime(consumer int, at sim.Time) sim.Time {
+	if took := l.h.Consumers[consumer].ProcessAt(at); took < l.run.Ended {
+		return took
+	}
+	return 0
 }
 
 // measureWork returns for how long a consumer has worked until an instant.
@@ -64,7 +112,7 @@ func (l *Ledger) measureWork(consumer int32, until sim.Time) sim.Time {
 func (l *Ledger) listWork() [][]work {
 	all := make([][]work, len(l.h.Consumers))
 	process := func(consumer int, until sim.Time) {
-		if took := l.h.Consumers[consumer].ProcessAt(until); took > 0 && took < l.run.Ended {
+		if took := l.findProcessTime(consumer, until); took > 0 {
 			all[consumer] = append(all[consumer], work{from: until - took, to: until})
 		}
 	}

@@ -52,8 +52,9 @@ type Traffic struct {
 	// An outage counts if it outlasts Warmup, and has lasted for the SLO by LoadEnd. After the load, no later message could overtake
 	// one that is stuck, so that a working partition would seem to be down.
 	Warmup, LoadEnd sim.Time
-	// OwnTime, if set, returns how much of a wait for a partition a subscriber's consumer has spent on its own work.
-	// For the partition Anywhere it does not ask whether the consumer could have read.
+	// BusyTime, if set, returns for how much of a wait for a partition, which a consumer has ended, its subscriber was working.
+	BusyTime func(consumer int32, part uint32, from, to sim.Time) sim.Time
+	// OwnTime, if set, is the part of that in which the partition could have been read. The consumer may be Nobody.
 	OwnTime func(client, consumer int32, part uint32, from, to sim.Time) sim.Time
 }
 
@@ -159,7 +160,7 @@ func (f *Figures) add(m *Message) (isLate bool) {
 // down, no time is the consumer's own.
 func (f *Figures) isExcused(m *Message) bool {
 	limit, stored := f.Limit(m.Client), max(m.Since, m.Stored)
-	if !m.Served || f.OwnTime == nil || stored >= m.End || m.End-m.Since-f.OwnTime(m.Client, m.Consumer, Anywhere, stored, m.End) > limit {
+	if !m.Served || f.BusyTime == nil || stored >= m.End || m.End-m.Since-f.BusyTime(m.Consumer, m.ServedBy, stored, m.End) > limit {
 		return false
 	}
 

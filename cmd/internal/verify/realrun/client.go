@@ -29,9 +29,9 @@ type client struct {
 	open     map[sim.MsgID]bool // sends without an answer
 
 	stream int
+	index  int // among the producers, or among the consumers
 
-	// A producer has its number, and the partitions that it could choose when it was last asked.
-	index   int
+	// A producer has the partitions that it could choose when it was last asked.
 	choices []string
 	asked   bool // it has not responded yet
 
@@ -60,7 +60,7 @@ func (r *run) NewProducer(spec *models.ProducerSpec, sink models.ProducerSink) m
 // NewConsumer implements models.Cluster.
 func (r *run) NewConsumer(spec *models.ConsumerSpec, sink models.ConsumerSink) models.Consumer {
 	c := &client{process: process{run: r}, config: r.spec.ConsumerConfig(spec), consumer: sink,
-		stream: spec.Stream, group: r.driver.History().Consumers[spec.Index].Group}
+		stream: spec.Stream, index: spec.Index, group: r.driver.History().Consumers[spec.Index].Group}
 	if r.spec.System.Model == "rocketmq" {
 		c.heartbeat = spec.Set.Time(models.ConsumerSection, "heartbeatBrokerInterval")
 	}

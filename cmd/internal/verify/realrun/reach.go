@@ -5,6 +5,7 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/verify/product"
 	"github.com/mqsim/mqsim/cmd/internal/verify/sandbox"
+	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -16,13 +17,17 @@ import (
 // period is a part of the time since the start of the load.
 type period struct{ from, to sim.Time }
 
-// watchReads adds the time since its last call to the readings that no consumer can do.
+// watchReads adds the time since its last call to the stints, and to the readings that no consumer can do.
 func (r *run) watchReads() {
 	now := r.world.Now() - r.origin
 	if r.origin == 0 || now < r.watched+tick {
 		return
 	}
 	for key, owners := range r.readings() {
+		if len(owners) == 1 {
+			r.noteHolder(key, owners[0].index, now)
+		}
+
 		leaders := r.operator.roles[product.Role("primary", key.partition)]
 		if slices.ContainsFunc(owners, func(c *client) bool { return slices.ContainsFunc(leaders, c.reaches) }) {
 			continue
@@ -34,6 +39,16 @@ func (r *run) watchReads() {
 		}
 	}
 	r.watched = now
+}
+
+// noteHolder adds the time since the last call of watchReads to the stint of a consumer.
+func (r *run) noteHolder(key reading, consumer int, now sim.Time) {
+	list := r.stints[key]
+	if last := len(list) - 1; last >= 0 && list[last].Consumer == consumer && list[last].To == r.watched {
+		list[last].To = now
+		return
+	}
+	r.stints[key] = append(list, workload.Stint{Consumer: consumer, From: r.watched, To: now})
 }
 
 // owns reports whether a consumer runs and is to read a partition. RabbitMQ assigns no queues.
@@ -53,4 +68,12 @@ func (r *run) unreachable(group int, part uint32, from, to sim.Time) (total sim.
 		}
 	}
 	return total
+}
+
+// listStints is checker.Input.Stints.
+func (r *run) listStints(group int, part uint32) []workload.Stint {
+	if names := r.spec.Named(""); int(part) < len(names) {
+		return r.stints[reading{group, names[part]}]
+	}
+	return nil
 }
