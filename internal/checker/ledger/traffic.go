@@ -172,6 +172,9 @@ func (r *reader) describeWait(m *outage.Message, id sim.MsgID, s *workload.Send,
 	m.ServedBy = r.partOf(s.Part)
 
 	if s.Outcome() == models.Acked {
+		if isInTime := s.Done-s.Due <= r.run.SLO; isInTime { // it has not waited for the partition of a failed first attempt
+			m.Part = m.ServedBy
+		}
 		m.Stored = max(r.h.WaitsSince(r.group, id), start)
 		if r.h.External != nil && m.Stored > r.h.Deliverable(id) { // a real consumer began to ask for it only then
 			m.Since = min(m.Stored, m.End)
