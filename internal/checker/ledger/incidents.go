@@ -245,6 +245,9 @@ func (t *teller) addSlowService(slow []outage.Late) {
 		return cmp.Or(cmp.Compare(t.partyOf(a.Client), t.partyOf(b.Client)), cmp.Compare(a.Sent, b.Sent))
 	})
 	until := func(m *outage.Late) sim.Time {
+		if last, isFailing := t.findLastFailure(m); isFailing { // nothing shows that writes worked in between
+			return last
+		}
 		if m.Overtaken && !m.Served { // its wait says nothing about the service since
 			return min(m.End, m.Sent+t.SLO)
 		}
@@ -259,7 +262,8 @@ func (t *teller) addSlowService(slow []outage.Late) {
 			to = max(to, until(&slow[n]))
 		}
 		isOfLoad := to > t.run.Warmup && first.Sent < t.LoadEnd
-		if isOfLoad && to-first.Sent > 2*limit { // any one late message takes longer than the limit
+		isLong := to-first.Sent > 2*limit // any one late message takes longer than the limit
+		if isOfLoad && (isLong || t.endsFailing(slow[:n])) {
 			t.addSlowPeriod(slow[:n], to)
 		}
 		slow = slow[n:]
@@ -300,6 +304,7 @@ func (t *teller) addSlowPeriod(slow []outage.Late, to sim.Time) {
 	for i := range slow {
 		t.count(in, &slow[i])
 	}
+	in.Open = t.endsFailing(slow)
 	if t.side == result.ReadSide {
 		in.Open = to >= t.readers[in.party].until && slices.ContainsFunc(slow, func(m outage.Late) bool { return !m.Served })
 	}

@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/checker/outage"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/result"
+	"github.com/mqsim/mqsim/sim"
 )
 
 // This file decides which write incidents are open, from the final sends of the run.
@@ -15,7 +17,16 @@ import (
 type finalSends struct {
 	failed    map[uint32]bool // by partition; nil if it made none
 	anyPassed bool
-	standIn   *finalSends // see judgeLastSends
+
+	standIn *finalSends       // see judgeLastSends
+	streaks map[uint32]streak // of a stand-in, by partition
+}
+
+// streak is the failures with which the sends to a partition end.
+type streak struct {
+	first, last int // as the number of successes before each
+	count       int
+	from, to    sim.Time // when the first was due, and when the last failed
 }
 
 func groupFinalSends(h *workload.History) []finalSends {
@@ -33,12 +44,35 @@ func groupFinalSends(h *workload.History) []finalSends {
 
 // isFailing reports whether a producer's writes to a partition had not recovered when the run ended.
 func (l *Ledger) isFailing(producer int32, part uint32) bool {
+	own := l.findFinalSends(producer)
+	return own.failed[part] || !own.anyPassed
+}
+
+// findFinalSends returns those of a producer, or what stands in for them.
+func (l *Ledger) findFinalSends(producer int32) *finalSends {
 	own := &l.finalSends[producer]
 	if own.failed == nil && own.standIn == nil {
 		own.standIn = new(l.judgeLastSends(int(producer)))
 	}
-	own = cmp.Or(own.standIn, own)
-	return own.failed[part] || !own.anyPassed
+	return cmp.Or(own.standIn, own)
+}
+
+// findLastFailure returns the end of the streak to which a write belongs, if that stands in for a failed final send.
+// One failure alone does not.
+func (t *teller) findLastFailure(m *outage.Late) (at sim.Time, ok bool) {
+	if t.side != result.WriteSide || m.Served {
+		return 0, false
+	}
+	s := t.findFinalSends(m.Client).streaks[m.Part]
+	return s.to, s.count > 1 && s.from <= m.Due && m.Due <= s.to && t.isFailing(m.Client, m.Part)
+}
+
+// endsFailing reports whether some messages show that writes have not recovered, although they may be too few for an outage.
+func (t *teller) endsFailing(list []outage.Late) bool {
+	return slices.ContainsFunc(list, func(m outage.Late) bool {
+		_, ok := t.findLastFailure(&m)
+		return ok
+	})
 }
 
 // patience is after how many successes for each of its partitions a producer has given up the one that it no longer tries.
@@ -47,8 +81,7 @@ const patience = 10
 // judgeLastSends lets the last sends of a producer stand in for final ones, which a served session and a dead producer lack. A partition still
 // fails if the producer has come back to it in vain, unless it has since given the partition up or seen another one recover.
 func (l *Ledger) judgeLastSends(producer int) finalSends {
-	type failures struct{ first, last int } // as the number of successes before each
-	failing := map[uint32]failures{}
+	failing := map[uint32]streak{}
 	successes, repaired := 0, 0
 	endsServed := false
 	for _, s := range l.h.Sends(producer) {
@@ -61,16 +94,17 @@ func (l *Ledger) judgeLastSends(producer int) finalSends {
 				repaired = successes
 			}
 			delete(failing, s.FirstPart())
+			delete(failing, workload.NoPart)
 		case wasFailing:
-			failing[s.FirstPart()] = failures{f.first, successes}
+			failing[s.FirstPart()] = streak{first: f.first, last: successes, count: f.count + 1, from: f.from, to: max(f.to, s.Done)}
 		default:
-			failing[s.FirstPart()] = failures{successes, successes}
+			failing[s.FirstPart()] = streak{first: successes, last: successes, count: 1, from: s.Due, to: s.Done}
 		}
 	}
 
 	sends, missed := l.h.Sends(producer), l.missed[producer]
 	isGone := l.h.Producers[producer].AbsentSince > 0 || (endsServed && len(missed) > 0 && missed[len(missed)-1].Due > sends[len(sends)-1].Due)
-	out := finalSends{failed: map[uint32]bool{}, anyPassed: endsServed && !isGone}
+	out := finalSends{failed: map[uint32]bool{}, anyPassed: endsServed && !isGone, streaks: failing}
 	partitions := len(l.index.PartsOf(l.h.Producers[producer].Stream))
 	for part, f := range failing { //mqsim:unordered into a map
 		out.failed[part] = part != workload.NoPart && f.first < f.last && repaired <= f.last && successes-f.last < patience*partitions

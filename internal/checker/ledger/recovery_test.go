@@ -103,7 +103,7 @@ func TestWhetherWritesHaveRecovered(t *testing.T) {
 		}, true},
 		"a producer avoids a dead partition, but keeps trying it": {3, func(m *message, i, of int) {
 			moveTo(m, 1+i%2)
-			if i%5 == 2 {
+			if i%10 == 2 {
 				moveTo(m, 0)
 				refuse(m)
 			}
@@ -130,8 +130,8 @@ func TestWhetherWritesHaveRecovered(t *testing.T) {
 				refuse(m)
 			}
 		}, true},
-		"the sends of the last four seconds fail": {1, func(m *message, _, _ int) {
-			if m.due >= 56*s {
+		"the last few sends fail": {1, func(m *message, i, of int) {
+			if i >= of-4 {
 				refuse(m)
 			}
 		}, false},
@@ -142,11 +142,11 @@ func TestWhetherWritesHaveRecovered(t *testing.T) {
 				refuse(m)
 			}
 		}, true},
-		"one of four sends is refused, and so are the last two, which is no outage": {1, func(m *message, i, of int) {
+		"one of four sends is refused, and so are the last two": {1, func(m *message, i, of int) {
 			if i%4 == 0 || i >= of-2 {
 				refuse(m)
 			}
-		}, true},
+		}, false},
 		"one of forty sends is refused": {1, func(m *message, i, of int) {
 			if i%min(40, of/15) == 0 {
 				refuse(m)
