@@ -92,6 +92,7 @@ func (l *Ledger) listIncidents(side result.Side, f, whole *outage.Figures) (list
 		if last != nil {
 			m.Sent = last.To
 		}
+		m.Overtaken = m.Overtaken || t.isRetried(&m)
 		hasFailed := last == nil && !m.Served && side == result.WriteSide
 		if hasFailed || m.End-m.Sent > f.Limit(m.Client)+t.measureProcessing(&m) {
 			slow = append(slow, m)
@@ -268,6 +269,11 @@ func (t *teller) addSlowService(slow []outage.Late) {
 		}
 		slow = slow[n:]
 	}
+}
+
+// isRetried reports whether a message has waited in a retry topic, where later ones pass it.
+func (t *teller) isRetried(m *outage.Late) bool {
+	return t.side == result.ReadSide && t.readers[m.Client].retries > 0 && t.readers[m.Client].failed[m.ID] > 0
 }
 
 func (t *teller) measureProcessing(m *outage.Late) sim.Time {
