@@ -161,7 +161,7 @@ type cohort struct {
 }
 
 func newCohort(o outage.Outage) *cohort {
-	return &cohort{o, [2]sim.Time{o.Spans[0].Worked, o.From}, [2]sim.Time{o.To, o.Spans[len(o.Spans)-1].WorksAgain}}
+	return &cohort{o, [2]sim.Time{max(o.Spans[0].Worked, o.From-o.Spans[0].LongestBreak), o.From}, [2]sim.Time{o.To, o.Spans[len(o.Spans)-1].WorksAgain}}
 }
 
 // findCohort returns the cohort to which the outage of one lane belongs, or nil. That of a whole client adds nothing to one that covers it.
@@ -202,7 +202,10 @@ func (t *teller) describeOutage(in *incident, o *outage.Outage) {
 		}
 	}
 
-	if t.side == result.WriteSide && !in.Open && o.Unseen > 0 { // only a final send may have succeeded since
+	showsEnd := func(s *outage.Span) bool {
+		return s.Part != outage.Anywhere && o.To <= s.WorksAgain && s.WorksAgain <= o.To+s.LongestBreak
+	}
+	if t.side == result.WriteSide && !in.Open && o.Unseen > 0 && !slices.ContainsFunc(o.Spans, showsEnd) { // only a final send may have succeeded since
 		next := t.run.Duration
 		if i := sort.Search(len(t.Outages), func(i int) bool { return t.Outages[i].From > o.To }); i < len(t.Outages) {
 			next = t.Outages[i].From // a message was due then, although it did not succeed

@@ -122,6 +122,11 @@ func TestIncidents(t *testing.T) {
 			m.done = to
 		}
 	}
+	lagTwice := func(m *message) {
+		if m.dueIn(0, 20*s) || m.dueIn(26*s, 48*s) {
+			m.read = []sim.Time{m.due + 2*s}
+		}
+	}
 	for name, c := range map[string]struct {
 		load
 		want []string
@@ -198,6 +203,9 @@ func TestIncidents(t *testing.T) {
 				m.read[0] += 5 * s
 			}
 		}}, []string{"read lagging 1.0..40.0 t0-0", "read down 40.0..45.0 t0-0", "read lagging 45.0..125.0 t0-0"}},
+		"lag ends when the subscriber has caught up": {load{fate: lagTwice}, []string{ // each begins with 2 s of silence, the first in the warm-up
+			"read lagging 0.0..22.0 t0-0", "read down 26.0..28.0 t0-0", "read lagging 28.0..50.0 t0-0",
+		}},
 		"an outage can be open": {load{fate: func(m *message) {
 			if m.due >= 55*s {
 				m.fail()

@@ -48,6 +48,29 @@ func TestAProducerThatHasMovedOnDoesNotShowTheEndOfDowntime(t *testing.T) {
 	assert.Equal(t, "1.5", incidents[0].Quiet.Fixed(1), "nothing was sent to the partition until the load ended")
 }
 
+func TestAProducerThatReturnsSoonShowsTheEndOfDowntime(t *testing.T) {
+	l := load{partitions: 2, producers: 2, every: 500 * ms, fate: func(m *message) {
+		if m.producer == 1 {
+			m.partition, m.answer.Partition = 0, 0
+		} else if m.due == 20*s {
+			m.partition, m.answer.Partition = 1, 1
+		}
+		if m.producer == 1 && m.due > 20*s { // it pauses after its last failure
+			m.due = 50*s + (m.due-20*s)/4
+			m.done = m.due + ms
+		}
+
+		if m.partition == 0 && m.dueIn(10*s, 20*s+ms) {
+			m.fail()
+			m.answer.FirstTry = 1
+		}
+	}}
+
+	incidents := l.incidents()
+	require.Len(t, incidents, 1)
+	assert.Zero(t, incidents[0].Quiet)
+}
+
 func isUnrecovered(l load) bool {
 	r := &result.Result{Ledger: &result.Ledger{}, Incidents: l.incidents()}
 	return slices.Contains(objections.ListKinds(r), objections.WritesUnrecovered)

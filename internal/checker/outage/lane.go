@@ -56,6 +56,8 @@ type Span struct {
 	From, To sim.Time
 	// The lane had its last success before it at Worked, and its next one at WorksAgain.
 	Worked, WorksAgain sim.Time
+	// LongestBreak is how far apart two messages of the lane can be while its client keeps using it.
+	LongestBreak sim.Time
 	// Ending is the success that ended it; nil if its messages were given up or went elsewhere.
 	Ending *Message
 	// HasFailed says that its last message was not served anywhere.
@@ -145,7 +147,7 @@ func (n *lane) findSpans(t *Traffic, longestBreak sim.Time) {
 				continue
 			}
 
-			span := &Span{Client: n.client, Part: n.part, From: from, To: s.to, Worked: s.from, WorksAgain: s.to, Ending: s.ending}
+			span := &Span{Client: n.client, Part: n.part, From: from, To: s.to, Worked: s.from, WorksAgain: s.to, LongestBreak: longestBreak, Ending: s.ending}
 			if s.to-n.limit > to { // no success follows closely
 				span.To, span.Ending = to, nil
 				span.HasFailed, span.hasResumed = !w.last.Served && !w.last.Resumed, w.last.Resumed

@@ -223,10 +223,9 @@ func (f *Figures) findOutages() {
 
 	var spans []*Span
 	for _, n := range all {
-		longestBreak := f.findLongestBreak(n)
-		n.findSpans(&f.Traffic, longestBreak)
+		n.findSpans(&f.Traffic, f.findLongestBreak(n))
 		for _, s := range n.spans {
-			s.Unseen = f.measureUnseen(s, longestBreak)
+			s.Unseen = f.measureUnseen(s)
 		}
 		spans = append(spans, n.spans...)
 	}
@@ -271,7 +270,7 @@ func (f *Figures) findLongestBreak(n *lane) sim.Time {
 }
 
 // measureUnseen returns for how long after a span nothing shows that its client worked again.
-func (f *Figures) measureUnseen(s *Span, longestBreak sim.Time) sim.Time {
+func (f *Figures) measureUnseen(s *Span) sim.Time {
 	n := &f.everybody
 	if s.Client != Nobody {
 		n = f.clients[s.Client].anywhere
@@ -280,7 +279,7 @@ func (f *Figures) measureUnseen(s *Span, longestBreak sim.Time) sim.Time {
 	switch {
 	case s.Ending != nil || s.hasResumed:
 		return 0
-	case s.IsLast() && s.To+longestBreak >= n.newest: // its client has not given the partition up, but had no later messages
+	case s.IsLast() && s.To+s.LongestBreak >= n.newest: // its client has not given the partition up, but had no later messages
 		return workload.Never
 	}
 	return n.measureSilenceAfter(s.To)
