@@ -19,7 +19,7 @@ const (
 	MomentInSync    = "in-sync"    // a replica falls behind, is truncated or catches up
 	MomentReads     = "reads"      // what a consumer reads, or where
 	MomentResumed   = "resumed"    // downtime ends
-	MomentPause     = "pause"      // a pause of writes ends that was too short to be an incident
+	MomentPause     = "pause"      // a brief pause of writes ends; only in files from before 0.9.0
 	MomentStands    = "stands"     // downtime starts that does not end
 	MomentImpaired  = "impaired"   // degraded service or lag starts
 	MomentLost      = "lost"       // acknowledged messages are lost

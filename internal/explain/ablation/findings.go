@@ -76,13 +76,7 @@ type incident struct {
 func (in incident) end() result.Number         { return in.To }
 func (in incident) needs() *[]result.Condition { return &in.Needs }
 
-// periods returns all occurrences of an incident.
-func periods(in *result.Incident) [][2]result.Number {
-	if len(in.Occurrences) > 0 {
-		return in.Occurrences
-	}
-	return [][2]result.Number{{in.From, in.To}}
-}
+func periodOf(in *result.Incident) [2]result.Number { return [2]result.Number{in.From, in.To} }
 
 // sharesClients reports whether another incident affects the same subscriber, or one of the same producers.
 func (in incident) sharesClients(o *result.Incident) bool {
@@ -99,7 +93,7 @@ func overlap(a, b [2]result.Number) result.Number { return max(0, min(a[1], b[1]
 
 func (in incident) remainder(rerun *result.Result) (length result.Number, reduced bool) {
 	if in.Side == result.ReadSide && slices.ContainsFunc(rerun.Incidents, func(o result.Incident) bool {
-		return o.Side == result.WriteSide && o.Kind == result.Down && overlap([2]result.Number{o.From, o.To}, [2]result.Number{in.From, in.To}) > in.Length()/2
+		return o.Side == result.WriteSide && o.Kind == result.Down && overlap(periodOf(&o), periodOf(in.Incident)) > in.Length()/2
 	}) {
 		return 0, false // there was merely nothing to read
 	}
@@ -119,7 +113,7 @@ func (in incident) remainder(rerun *result.Result) (length result.Number, reduce
 		case in.Kind != result.Down && o.From < in.To && in.From < o.To && o.LongestWait > in.LongestWait-in.LongestWait/similarWithin:
 			return 0, false // messages wait as long; the ledger has only divided the period in another way
 		case o.Kind == in.Kind && !o.Open && o.From < in.To && in.From < o.To && (incident{Incident: o}).twin(in.run) == nil: // else the run has both
-			length, total = max(length, o.Length()), total+o.Length()*result.Number(max(1, o.Repeats))
+			length, total = max(length, o.Length()), total+o.Length()
 		case o.Kind == in.Kind || o.Kind == result.Down:
 			others = max(others, o.Length())
 		}
@@ -129,22 +123,21 @@ func (in incident) remainder(rerun *result.Result) (length result.Number, reduce
 
 // absent reports whether a rerun has nothing comparable at the same time, nor at a time at which the run had none of that kind.
 func (in incident) absent(rerun *result.Result) bool {
-	covers := func(o *result.Incident, p [2]result.Number, least result.Number) bool {
-		return slices.ContainsFunc(periods(o), func(q [2]result.Number) bool { return overlap(q, p) > least })
-	}
 	return !slices.ContainsFunc(rerun.Incidents, func(o result.Incident) bool {
-		return in.comparable(&o) && slices.ContainsFunc(periods(&o), func(p [2]result.Number) bool {
-			known := slices.ContainsFunc(in.run.Incidents, func(k result.Incident) bool {
-				return in.comparable(&k) && (o.Kind != in.Kind || k.Kind == in.Kind) && covers(&k, p, (p[1]-p[0])/2)
-			})
-			return (!known && p[1]-p[0] > in.Length()/smallPart) || covers(in.Incident, p, minLength/smallPart)
+		if !in.comparable(&o) {
+			return false
+		}
+		known := slices.ContainsFunc(in.run.Incidents, func(k result.Incident) bool {
+			isAlike := in.comparable(&k) && (o.Kind != in.Kind || k.Kind == in.Kind)
+			return isAlike && overlap(periodOf(&k), periodOf(&o)) > o.Length()/2
 		})
+		return (!known && o.Length() > in.Length()/smallPart) || overlap(periodOf(in.Incident), periodOf(&o)) > minLength/smallPart
 	})
 }
 
 func (in incident) confirms(_ Factor, reseeded *result.Result) bool {
 	return reseeded == nil || !slices.ContainsFunc(reseeded.Incidents, func(o result.Incident) bool {
-		return in.sharesClients(&o) && o.Kind == in.Kind && overlap([2]result.Number{o.From, o.To}, [2]result.Number{in.From, in.To}) > in.Length()/3*2
+		return in.sharesClients(&o) && o.Kind == in.Kind && overlap(periodOf(&o), periodOf(in.Incident)) > in.Length()/3*2
 	})
 }
 

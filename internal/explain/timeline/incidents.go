@@ -33,7 +33,7 @@ func (b *builder) incidents(r *result.Result) {
 			e.kind, e.text = result.MomentStands, b.stall(in, who)
 		}
 		if in.Kind == result.Down {
-			e.text = withRepeats(annotate(e.text, exceptions(in)), in)
+			e.text = annotate(e.text, exceptions(in))
 		}
 		if isLesser(in, r.Incidents) {
 			e.weight = detail
@@ -72,7 +72,7 @@ func (b *builder) beginning(in *result.Incident) sim.Time {
 // resumes reports whether downtime ends with working service. If anything in the run casts doubt on that, the timeline
 // gives only its length.
 func (b *builder) resumes(in *result.Incident) bool {
-	if in.Open || in.Quiet > 0 || in.Diverted {
+	if in.Open || in.Quiet > 0 {
 		return false
 	}
 	return len(b.leaderless(in)) == 0 &&
@@ -85,11 +85,8 @@ func (b *builder) resumes(in *result.Incident) bool {
 func continues(other, in *result.Incident) bool {
 	write, after := in.Side == result.WriteSide, in.To+result.Seconds(slack)
 	sameClients := other.Side == in.Side && other.Subscriber == in.Subscriber && (!write || sliceutil.Overlap(other.Clients, in.Clients))
-	holds := func(p [2]result.Number) bool {
-		return p[1] > after && ((other.Kind == result.Down && p[0] < after) || (write && p[0] < in.From))
-	}
-	return sameClients && sliceutil.Overlap(other.Partitions, in.Partitions) &&
-		(holds([2]result.Number{other.From, other.To}) || slices.ContainsFunc(other.Occurrences, holds))
+	holds := other.To > after && ((other.Kind == result.Down && other.From < after) || (write && other.From < in.From))
+	return sameClients && sliceutil.Overlap(other.Partitions, in.Partitions) && holds
 }
 
 // spoils reports whether the messages with which downtime ends may be among those that are not kept, or not replicated.
@@ -158,8 +155,6 @@ func (b *builder) stall(in *result.Incident, who i18n.Text) i18n.Text {
 		return i18n.Textf("%s are down for at least %s; after that, no further message is due", who, duration)
 	case in.Quiet > 0:
 		return i18n.Textf("%s are down for at least %s; after that, no message is due until %s", who, duration, clock(in.To+in.Quiet))
-	case in.Diverted:
-		return i18n.Textf("%s stall or fail for %s, and the sends that succeed then are stored on other partitions or queues", who, duration)
 	case len(b.leaderless(in)) > 0:
 		return i18n.Textf("%s are down for %s, and even then there is no working leader or master for %s", who, duration, b.partitions(b.leaderless(in)))
 	case isUneven(in):
@@ -170,21 +165,12 @@ func (b *builder) stall(in *result.Incident, who i18n.Text) i18n.Text {
 
 // exceptions tells what did work during downtime.
 func exceptions(in *result.Incident) (text i18n.Text) {
-	switch {
-	case in.Trickle > 0 && in.Uneven: // the count leaves out what got through before and after each partition's own stall
-		text = i18n.T("with brief interruptions in which messages got through")
-	case in.Trickle > 0 && in.Side == result.WriteSide && in.Failed > in.Trickle: // a send that timed out may have been stored too
-		text = i18n.Pluralf(in.Trickle, "only %s send was acknowledged", "only %s sends were acknowledged", i18n.Number(in.Trickle))
-	case in.Trickle > 0:
-		text = i18n.Pluralf(in.Trickle, "only %s message got through", "only %s messages got through", i18n.Number(in.Trickle))
-	}
 	counted := in.Messages > 0 && !in.Uncounted
-	if counted && in.Messages <= few && in.Repeats == 0 && (in.Side == result.WriteSide || in.Example != "") { // lost messages are not counted
-		count := i18n.Pluralf(in.Messages, "%d message was affected", "%d messages were affected", in.Messages)
+	if counted && in.Messages <= few && (in.Side == result.WriteSide || in.Example != "") { // lost messages are not counted
+		text = i18n.Pluralf(in.Messages, "%d message was affected", "%d messages were affected", in.Messages)
 		if in.Side == result.ReadSide && !in.Open {
-			count = i18n.Pluralf(in.Messages, "%d message was waiting by then", "%d messages were waiting by then", in.Messages)
+			text = i18n.Pluralf(in.Messages, "%d message was waiting by then", "%d messages were waiting by then", in.Messages)
 		}
-		text = i18n.Chain(semicolon, text, count)
 	}
 	if in.FirstResumed > 0 {
 		text = i18n.Chain(semicolon, text, i18n.Textf("a part of this traffic had resumed at %s", clock(in.FirstResumed)))
@@ -202,34 +188,18 @@ func (b *builder) impaired(in *result.Incident, who i18n.Text) i18n.Text {
 		text = i18n.Textf("%s lag for %s", who, length)
 	}
 	var late, failed i18n.Text
-	if n := in.Messages - in.Failed - in.Weak; n > 0 {
+	if n := in.Messages - in.Failed; n > 0 {
 		late = i18n.Pluralf(n, "%s message waits up to %s", "%s messages wait up to %s", i18n.Number(n), Length(in.LongestWait))
 		if in.Side == result.ReadSide && in.Kind == result.Degraded && in.LongestWait > in.To && timeOf(in.To+in.LongestWait) >= b.run.Ended {
 			late = i18n.Pluralf(n, "%s message waits, and is still unread when the run ends", "%s messages wait, some of them until the run ends", i18n.Number(n))
 		}
-	}
-	if in.Weak > 0 {
-		late = i18n.Chain(comma, late, i18n.Pluralf(in.Weak, "%s message gets a weak acknowledgement without delay",
-			"%s messages get a weak acknowledgement without delay", i18n.Number(in.Weak)))
 	}
 	if in.Failed > 0 && b.run.External { // a retry can look like a new message
 		failed = i18n.Pluralf(in.Failed, "%s send attempt fails", "%s send attempts fail", i18n.Number(in.Failed))
 	} else if in.Failed > 0 {
 		failed = i18n.Pluralf(in.Failed, "%s message is never acknowledged", "%s messages are never acknowledged", i18n.Number(in.Failed))
 	}
-	if len(in.Occurrences) > 1 {
-		return i18n.Textf("%s; in all of them, %s", withRepeats(text, in), i18n.Chain(comma, late, failed))
-	}
 	return i18n.Textf("%s: %s", text, i18n.Chain(comma, late, failed))
-}
-
-// withRepeats adds how often an incident occurs, if more than once.
-func withRepeats(text i18n.Text, in *result.Incident) i18n.Text {
-	n := len(in.Occurrences)
-	if n < 2 {
-		return text
-	}
-	return i18n.Textf("%s (the longest of %d such periods between %s and %s)", text, n, clock(in.Occurrences[0][0]), clock(in.Occurrences[n-1][1]))
 }
 
 // affected names the traffic that an incident hit: "writes", "reads of group g from t0-1 (1 of 3 partitions)".

@@ -46,7 +46,7 @@ const (
 var order = []string{
 	result.MomentFault, result.MomentOperation, result.MomentFailure, result.MomentUndone, result.MomentNoticed,
 	result.MomentBack, result.MomentTakesOver, result.MomentInSync, result.MomentReads, result.MomentResumed,
-	result.MomentPause, result.MomentStands, result.MomentImpaired, result.MomentLost, result.MomentHarm,
+	result.MomentStands, result.MomentImpaired, result.MomentLost, result.MomentHarm,
 }
 
 // builder collects the entries of one run.
