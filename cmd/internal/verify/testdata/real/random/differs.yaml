@@ -66,8 +66,6 @@ seed-89:
       A race. The real consumer's first rebalance found another heartbeat under way, and skipped its own. The broker rejected its pulls
       for their newer subscription until the next periodic heartbeat.
   read_outage: *skipped-heartbeat
-seed-90:
-  reads_stopped: {min: 0, max: 4.7, reason: *own-start}   # the real figure
 seed-92:
   lost:
     min: 1    # the real figure
