@@ -49,8 +49,7 @@ func (x *execution) input() *checker.Input {
 	in.Unreplicated, in.Surviving = x.measureUnreplicated(), x.surviving
 	in.PromisesOf = x.promisesByProducer()
 	if x.sampler != nil && x.live == nil {
-		in.Unreachable, in.BlockedUntil = x.sampler.Log.Unreachable, x.sampler.Log.BlockedUntil
-		in.Stints = x.sampler.ListStints
+		in.Access, in.BlockedUntil = x.sampler.FindAccess, x.sampler.Log.BlockedUntil
 	}
 	if filter, ok := x.cluster.(models.Filter); ok && x.live == nil {
 		in.Subscribes = func(consumer, producer string) bool {

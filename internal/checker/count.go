@@ -48,7 +48,7 @@ func (f *facts) countAll() *gauge {
 	f.find(found)
 	f.ledger = ledger.New(ledger.Run{
 		History: f.h, Warmup: f.Warmup, Duration: f.Duration, Ended: f.Ended, SLO: f.SLO, Unpaced: f.Unpaced, Findings: found.labelled,
-		Unreachable: f.Unreachable, Stints: f.Stints, Subscribes: f.Subscribes, BlockedUntil: f.BlockedUntil,
+		Access: f.Access, Subscribes: f.Subscribes, BlockedUntil: f.BlockedUntil,
 	})
 	g.countServices()
 	return g

@@ -46,10 +46,8 @@ type Input struct {
 	QuirkByIssue map[string]string
 	// Subscribes, if set, reports whether a consumer's filter matches the messages of a producer, both by name.
 	Subscribes func(consumer, producer string) bool
-	// Unreachable, if set, returns for how much of a period a failure kept a group from reading a partition.
-	Unreachable func(group int, part uint32, from, to sim.Time) sim.Time
-	// Stints, if set, returns who held a partition for a group, in order of time.
-	Stints func(group int, part uint32) []workload.Stint
+	// Access, if set, returns how a group could read a partition.
+	Access func(group int, part uint32) workload.Access
 	// BlockedUntil, if set, returns until when the broker did not read what a producer wrote to a partition at an instant.
 	BlockedUntil func(producer int, part uint32, at sim.Time) sim.Time
 	// CutShort is the setting that ended the drain before consumers can be expected to be done; "" if none did.

@@ -142,7 +142,7 @@ var (
 		Source: "ConsumerCoordinator, KIP-814",
 		Msg: "group %s does not read the added partitions until it rebalances: its static leader, %s, was away when they were added, and has kept the " +
 			"old assignment"})
-	ruleSlowRebalance = causeRules.Add(blocker.Rule{ID: "slow-rebalance", Kind: blocker.Rebalance, Params: "GROUP",
+	ruleSlowRebalance = causeRules.Add(blocker.Rule{ID: "slow-rebalance", Kind: blocker.Rebalance, Traits: blocker.Unowned, Params: "GROUP",
 		Msg: "group %s is rebalancing, and network latency delays each step of that"})
 	ruleInvalidChecksum = causeRules.Add(blocker.Rule{ID: "invalid-checksum", Kind: blocker.Corruption, Params: "CLIENT",
 		Msg: "%s cannot read past a record with an invalid checksum"})

@@ -71,6 +71,7 @@ func (x *consumer) booted(proc *sim.Proc) {
 	x.proc = proc
 	if info := &x.d.h.Consumers[x.index]; x.d.origin > 0 { // an operation or the end of the load can start it early
 		info.Start = min(info.Start, x.d.now())
+		info.Boots = append(info.Boots, x.d.now())
 	}
 	x.abandon(x.queue[x.head:])
 	x.queue, x.head = x.queue[:0], 0

@@ -2,6 +2,7 @@ package workload
 
 import (
 	"math"
+	"slices"
 
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/sim"
@@ -68,6 +69,8 @@ type ConsumerInfo struct {
 	Stream int
 	Group  int
 	Start  sim.Time // when it first runs; with start: drain the end of the load
+	// Boots are the starts of its process since the load began.
+	Boots []sim.Time
 	// Process is how long it takes to process a message, and Delay how long its settings let it leave one waiting.
 	Process, Delay sim.Time
 	// Paces are the changes of Process by cpu faults, in order of time.
@@ -100,10 +103,28 @@ func (c *ConsumerInfo) ProcessAt(t sim.Time) sim.Time {
 	return process
 }
 
-// Stint is a period in which one consumer held a partition for its group.
-type Stint struct {
-	Consumer int
-	From, To sim.Time
+// MeasureProcessing returns how long the consumer has needed for a message that it finishes at an instant, whatever its pace was meanwhile.
+func (c *ConsumerInfo) MeasureProcessing(done sim.Time) sim.Time {
+	at, thousandthsLeft := done, sim.Time(1000)
+	for _, p := range slices.Backward(c.Paces) {
+		if p.From >= at {
+			continue
+		}
+		if rest := p.Process * thousandthsLeft / 1000; rest <= at-p.From {
+			return done - at + rest
+		}
+		thousandthsLeft -= (at - p.From) * 1000 / p.Process
+		at = p.From
+	}
+	return done - at + c.Process*thousandthsLeft/1000
+}
+
+// FindStart returns when the process of the consumer that ran at an instant had started.
+func (c *ConsumerInfo) FindStart(at sim.Time) sim.Time {
+	if i, _ := slices.BinarySearch(c.Boots, at); i > 0 {
+		return c.Boots[i-1]
+	}
+	return c.Start
 }
 
 // GroupInfo is one group of consumers: each message is meant for one of them.

@@ -229,7 +229,7 @@ func (t *teller) isUnrecovered(s *outage.Span) bool {
 // show that, so the cluster is asked.
 func (t *teller) isRepaired(s *outage.Span) bool {
 	r := t.readers[s.Client]
-	if hasUnread := r.out.Waiting+r.out.Skipped > 0; hasUnread || t.run.Unreachable == nil {
+	if hasUnread := r.out.Waiting+r.out.Skipped > 0; hasUnread {
 		return false
 	}
 
@@ -238,7 +238,9 @@ func (t *teller) isRepaired(s *outage.Span) bool {
 		parts = r.parts
 	}
 	isUnreachable := func(at sim.Time) bool {
-		return slices.ContainsFunc(parts, func(part uint32) bool { return t.run.Unreachable(int(s.Client), part, at-t.SLO, at) > 0 })
+		return slices.ContainsFunc(parts, func(part uint32) bool {
+			return t.findAccess(reading{r.group, part}).unreachable.measure(at-t.SLO, at) > 0
+		})
 	}
 	return isUnreachable(s.To) && !isUnreachable(t.run.Ended)
 }

@@ -19,12 +19,8 @@ type Run struct {
 	Unpaced bool
 	// Findings are the losses and anomalies that the checker has classified.
 	Findings []Finding
-	// Unreachable, if set, returns for how much of a period a subscriber could not have read a partition. The history
-	// cannot show that while the subscriber is busy with other partitions.
-	Unreachable func(group int, part uint32, from, to sim.Time) sim.Time
-	// Stints, if set, returns who held a partition for a subscriber, in order of time. It may leave out the times in which
-	// the holder was not behind. The history cannot show when a partition changed hands.
-	Stints func(group int, part uint32) []workload.Stint
+	// Access, if set, returns how a group could read a partition.
+	Access func(group int, part uint32) workload.Access
 	// Subscribes, if set, reports whether a consumer's filter matches the messages of a producer, both by name.
 	Subscribes func(consumer, producer string) bool
 	// BlockedUntil, if set, returns until when the broker did not read what a producer wrote to a partition at an instant.
@@ -68,16 +64,17 @@ type Ledger struct {
 	missed     [][]*workload.Miss // by producer
 	failures   [][]outage.Message // by producer: the messages that it awaited in vain
 	readers    []*reader          // by group
+	own        ownTime
 
 	// These are built when they are first needed.
-	errors map[sim.MsgID]uint16 // into History.Reasons
-	work   [][]work             // by consumer
-	stints map[reading][]busyStint
+	errors   map[sim.MsgID]uint16 // into History.Reasons
+	accesses map[reading]*access
 }
 
 // New accounts for every message of a run. It panics if the outcomes do not add up.
 func New(run Run) *Ledger {
-	l := &Ledger{run: run, h: run.History, index: workload.NewIndex(run.History), stints: map[reading][]busyStint{}}
+	l := &Ledger{run: run, h: run.History, index: workload.NewIndex(run.History), accesses: map[reading]*access{}}
+	l.own.Ledger = l
 	l.run.Ended = max(run.Ended, run.Duration)
 	l.finalSends = groupFinalSends(l.h)
 	l.outcomes.SLO = result.Seconds(run.SLO)

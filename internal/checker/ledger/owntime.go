@@ -3,160 +3,133 @@ package ledger
 import (
 	"cmp"
 	"slices"
-	"sort"
 
 	"github.com/mqsim/mqsim/internal/checker/outage"
 	"github.com/mqsim/mqsim/models/workload"
 	"github.com/mqsim/mqsim/sim"
 )
 
-// This file measures the time in which a consumer was occupied with itself, and so did not wait for its broker.
+// This file measures the time in which a subscriber was occupied with itself, and so did not wait for its broker.
 
-// work is a period in which a consumer was starting or processing.
-type work struct {
-	from, to sim.Time
-	before   sim.Time // the length of all earlier ones
+// ownTime is the outage.OwnTime of a run. Work on other messages is no excuse while a failure keeps a partition from being read,
+// or else a busy consumer would hide a dead partition.
+type ownTime struct {
+	*Ledger
+	// These are built when they are first needed.
+	work         []timeSet // by consumer: when it was starting or processing
+	held         map[reading]timeSet
+	lastConsumer map[reading]int
 }
 
-// reading is one partition as one subscriber reads it.
-type reading struct {
-	group int
-	part  uint32
+// Measure implements outage.OwnTime.
+func (o *ownTime) Measure(m *outage.Message, from, to sim.Time) sim.Time {
+	k := reading{int(m.Client), m.ServedBy}
+	consumer, heldUntil := o.findConsumer(m, from, to)
+	work := max(o.work[consumer].measure(from, to), o.findHeld(k).measure(from, min(to, heldUntil)))
+
+	readable := to - from - o.findAccess(k).unreachable.measure(from, to)
+	return min(work, max(readable, o.findProcessTime(consumer, to)))
 }
 
-// busyStint is a stint with the work of all earlier ones.
-type busyStint struct {
-	workload.Stint
-	before sim.Time
+// ListRest implements outage.OwnTime.
+func (o *ownTime) ListRest(m *outage.Message, from, to sim.Time) []workload.Period {
+	k := reading{int(m.Client), m.ServedBy}
+	consumer, heldUntil := o.findConsumer(m, from, to)
+	work := unite(slices.Concat(o.work[consumer].listWithin(from, to), o.findHeld(k).listWithin(from, min(to, heldUntil))))
+
+	fetched := to
+	if m.Served { // the last message is processed whatever has become of its partition
+		fetched -= o.findProcessTime(consumer, to)
+	}
+	return unite(slices.Concat(work.listOutside(from, to), o.findAccess(k).unreachable.listWithin(from, fetched))).periods
 }
 
-// measureOwnTime is outage.Traffic.OwnTime. Work on other messages is no excuse while a failure keeps the partition from being
-// read, or else a busy consumer would hide a dead partition.
-func (l *Ledger) measureOwnTime(group, consumer int32, part uint32, from, to sim.Time) (own sim.Time) {
-	if consumer == outage.Nobody {
-		if group != outage.Nobody {
-			for _, member := range l.index.Members(int(group)) {
-				own = max(own, l.measureOwnTime(group, int32(member), part, from, to))
-			}
+// findConsumer returns the consumer for which a message waited, and until when it may have waited for other holders of its partition.
+// A queue has no single holder, so its messages may have been with the consumer ever since that was started.
+func (o *ownTime) findConsumer(m *outage.Message, from, to sim.Time) (consumer int, heldUntil sim.Time) {
+	if o.work == nil {
+		o.listWork()
+	}
+
+	if m.Consumer == outage.Nobody {
+		if last, ok := o.lastConsumer[reading{int(m.Client), m.ServedBy}]; ok {
+			return last, to
 		}
-		return own
+		byWork := func(a, b int) int { return cmp.Compare(o.work[a].measure(from, to), o.work[b].measure(from, to)) }
+		return slices.MaxFunc(o.index.Members(int(m.Client)), byWork), to
 	}
 
-	c := &l.h.Consumers[consumer]
-	own = l.measureBusyTime(consumer, part, from, to)
-	if last := c.ProcessAt(to); own > last && l.run.Unreachable != nil && part != workload.NoPart {
-		own = min(own, max(last, to-from-l.run.Unreachable(c.Group, part, from, to)))
+	if isLog := m.ServedBy != workload.NoPart && o.readers[m.Client].offsets[m.ServedBy]; isLog {
+		return int(m.Consumer), to
 	}
-	return own
+	return int(m.Consumer), o.h.Consumers[m.Consumer].FindStart(m.End)
 }
 
-// measureBusyTime is outage.Traffic.BusyTime. A partition that changes hands has also waited for its former holders.
-func (l *Ledger) measureBusyTime(consumer int32, part uint32, from, to sim.Time) sim.Time {
-	stints := l.listStints(reading{l.h.Consumers[consumer].Group, part})
-	ofHolders := l.measureHolders(stints, to) - l.measureHolders(stints, from)
-	return max(ofHolders, l.measureWork(consumer, to)-l.measureWork(consumer, from))
-}
-
-func (l *Ledger) listStints(k reading) []busyStint {
-	list, isKnown := l.stints[k]
-	if isKnown || l.run.Stints == nil || k.part == workload.NoPart {
-		return list
+// findHeld returns when the holders of a partition were working. That includes the message in hand at the end of a stint,
+// which no delivery shows if the consumer has crashed.
+func (o *ownTime) findHeld(k reading) timeSet {
+	held, isKnown := o.held[k]
+	if isKnown {
+		return held
 	}
 
-	for _, s := range l.run.Stints(k.group, k.part) {
-		list = append(list, busyStint{Stint: s, before: l.measureHolders(list, s.From)})
+	var list []workload.Period
+	for _, s := range o.findAccess(k).stints {
+		lastBegan := max(s.From, s.To-o.findProcessTime(s.Consumer, s.To))
+		list = append(list, o.work[s.Consumer].listWithin(s.From, lastBegan)...)
+		if lastBegan < s.To {
+			list = append(list, workload.Period{From: lastBegan, To: s.To})
+		}
 	}
-	l.stints[k] = list
-	return list
+	o.held[k] = unite(list)
+	return o.held[k]
 }
 
-// measureHolders returns for how long the holders of a partition have worked until an instant. That includes the message in hand
-// at the end of a stint, which no delivery shows if the consumer has crashed.
-func (l *Ledger) measureHolders(stints []busyStint, until sim.Time) sim.Time {
-	i := sort.Search(len(stints), func(i int) bool { return stints[i].From >= until })
-	if i == 0 {
-		return 0
-	}
-
-	s := stints[i-1]
-	holder, lastBegan := int32(s.Consumer), max(s.From, s.To-l.findProcessTime(s.Consumer, s.To))
-	finished := l.measureWork(holder, min(until, lastBegan)) - l.measureWork(holder, s.From)
-	return s.before + finished + max(0, min(until, s.To)-lastBegan)
-}
-
-// findProcessTime returns how long a consumer needs for a message at an instant. It is 0 for one that hangs, since that is no work.
-func (l *Ledger) findProcessTime(consumer int, at sim.Time) sim.Time {
-	if took := l.h.Consumers[consumer].ProcessAt(at); took < l.run.Ended {
+// findProcessTime returns how long a consumer needs for a message that ends at an instant. It is 0 for one that hangs, since that is no work.
+func (o *ownTime) findProcessTime(consumer int, at sim.Time) sim.Time {
+	if took := o.h.Consumers[consumer].MeasureProcessing(at); took < o.run.Ended {
 		return took
 	}
 	return 0
 }
 
-// measureWork returns for how long a consumer has worked until an instant.
-func (l *Ledger) measureWork(consumer int32, until sim.Time) sim.Time {
-	if l.work == nil {
-		l.work = l.listWork()
-	}
-
-	list := l.work[consumer]
-	i := sort.Search(len(list), func(i int) bool { return list[i].from >= until })
-	if i == 0 {
-		return 0
-	}
-	w := list[i-1]
-	return w.before + min(w.to, until) - w.from
-}
-
-// listWork returns the disjoint periods of each consumer in order of time. Work that brings its subscriber no further, such as that
+// listWork reads the work of each consumer from the history. Work that brings its subscriber no further, such as that
 // on duplicates or on a message that always fails, does not count.
-func (l *Ledger) listWork() [][]work {
-	all := make([][]work, len(l.h.Consumers))
+func (o *ownTime) listWork() {
+	o.held, o.lastConsumer = map[reading]timeSet{}, map[reading]int{}
+	all := make([][]workload.Period, len(o.h.Consumers))
 	process := func(consumer int, until sim.Time) {
-		if took := l.findProcessTime(consumer, until); took > 0 {
-			all[consumer] = append(all[consumer], work{from: until - took, to: until})
+		if took := o.findProcessTime(consumer, until); took > 0 {
+			all[consumer] = append(all[consumer], workload.Period{From: until - took, To: until})
 		}
 	}
 
-	hasBegun := make([]bool, len(l.h.Groups))
-	for _, d := range l.h.Deliveries {
-		c := &l.h.Consumers[d.Consumer]
-		if !hasBegun[c.Group] && c.Start > 0 && l.h.External == nil { // the others have joined before the load
-			for _, member := range l.index.Members(c.Group) {
-				all[member] = append(all[member], work{from: c.Start, to: d.At})
+	hasBegun := make([]bool, len(o.h.Groups))
+	for _, d := range o.h.Deliveries {
+		c := &o.h.Consumers[d.Consumer]
+		k := reading{c.Group, d.Part}
+		if !hasBegun[c.Group] && c.Start > 0 && o.h.External == nil { // the others have joined before the load
+			joining := o.findAccess(k).slowed.listOutside(c.Start, d.At)
+			for _, member := range o.index.Members(c.Group) {
+				all[member] = append(all[member], joining...)
 			}
 		}
 		hasBegun[c.Group] = true
 		if d.Flags&workload.First != 0 {
 			process(int(d.Consumer), d.At)
+			o.lastConsumer[k] = int(d.Consumer)
 		}
 	}
-	for _, d := range l.h.Failures {
-		if l.h.Send(d.ID) != nil && l.h.Received(l.h.Consumers[d.Consumer].Group, d.ID) > 0 {
+	for _, d := range o.h.Failures {
+		if o.h.Send(d.ID) != nil && o.h.Received(o.h.Consumers[d.Consumer].Group, d.ID) > 0 {
 			process(int(d.Consumer), d.At)
 		}
 	}
 
-	for i, c := range l.h.Consumers {
+	for i, c := range o.h.Consumers {
 		if len(c.InHand) > 0 {
-			process(i, l.run.Ended)
+			process(i, o.run.Ended)
 		}
-		all[i] = unite(all[i])
+		o.work = append(o.work, unite(all[i]))
 	}
-	return all
-}
-
-func unite(list []work) (united []work) {
-	slices.SortFunc(list, func(a, b work) int { return cmp.Compare(a.from, b.from) })
-	for _, w := range list {
-		if n := len(united); n > 0 {
-			last := &united[n-1]
-			if w.from <= last.to {
-				last.to = max(last.to, w.to)
-				continue
-			}
-			w.before = last.before + last.to - last.from
-		}
-		united = append(united, w)
-	}
-	return united
 }

@@ -214,6 +214,7 @@ func (r *reader) addUnserved(id sim.MsgID, s *workload.Send, until sim.Time, was
 	if !wasStored {
 		m.Stored = workload.Never
 	}
+	m.IsWaiting = until == r.until
 	if consumer, ok := r.inHand[id]; ok {
 		m.Consumer = consumer
 	}
@@ -253,7 +254,7 @@ func (r *reader) addMissed(id sim.MsgID, s *workload.Send) {
 
 // isUnreachable reports whether a failure kept the subscriber from reading the partition of a message at some time in a period.
 func (r *reader) isUnreachable(s *workload.Send, from, to sim.Time) bool {
-	return r.run.Unreachable != nil && r.run.Unreachable(r.group, r.partOf(s.Part), from, to) > 0
+	return r.findAccess(reading{r.group, r.partOf(s.Part)}).unreachable.measure(from, to) > 0
 }
 
 // accountUndelivered accounts for a message that the subscriber never received.

@@ -34,7 +34,7 @@ func (l *Ledger) Traffic(side result.Side) outage.Traffic {
 	}
 
 	t.Messages = func(yield func(*outage.Message) bool) { l.yieldReads(false, yield) }
-	t.BusyTime, t.OwnTime = l.measureBusyTime, l.measureOwnTime
+	t.OwnTime = &l.own
 	for _, p := range l.h.Producers {
 		t.LoadEnd = max(t.LoadEnd, min(l.run.Duration+p.Deferral, l.run.Ended))
 	}

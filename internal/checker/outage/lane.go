@@ -2,6 +2,7 @@ package outage
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"sort"
 
@@ -21,32 +22,41 @@ type lane struct {
 	load   int // how many messages of the load were meant for it
 
 	last     sim.Time // the latest success
-	consumer int32    // who had it
 	newest   sim.Time // the latest due time among the served messages
 	silences []silence
 
-	// waits are those of late messages, and stored the parts in which a consumer could have had the message.
-	waits, stored []wait
-	producers     map[uint32]bool // of the late messages
-	spans         []*Span
+	// The waits of late messages are divided at the instant from which a consumer could have had them.
+	unstored  []wait
+	stored    map[receiver][]wait
+	producers map[uint32]bool // of the late messages
+	spans     []*Span
+}
+
+// receiver is what decides the own time in the wait for a stored message.
+type receiver struct {
+	client, consumer int32
+	part             uint32
+}
+
+func (a receiver) compare(b receiver) int {
+	return cmp.Or(cmp.Compare(a.client, b.client), cmp.Compare(a.consumer, b.consumer), cmp.Compare(a.part, b.part))
 }
 
 func newLane(client int32, part uint32, limit sim.Time) lane {
-	return lane{client: client, part: part, limit: limit, last: distantPast, consumer: Nobody, newest: distantPast}
+	return lane{client: client, part: part, limit: limit, last: distantPast, newest: distantPast}
 }
 
 // silence is a time between two successes that is longer than the limit.
 type silence struct {
 	from, to sim.Time
 	newest   sim.Time // that of the lane at from; earlier messages have been overtaken
-	before   int32    // the consumer of the success at from
 	ending   *Message // the success at to; nil if none followed
 }
 
 // wait is a period in which late messages waited without a break.
 type wait struct {
 	from, to sim.Time
-	last     *Message // the one that waited until to
+	last     *Message // the one that waited until to; nil if own time followed
 }
 
 // Span is a period in which one lane was down.
@@ -75,14 +85,14 @@ func (n *lane) serve(m *Message) {
 	if m.End-n.last > n.limit {
 		n.addSilence(m.End, new(*m))
 	}
-	n.last, n.consumer = m.End, m.Consumer
+	n.last = m.End
 	n.newest = max(n.newest, m.Due)
 }
 
 func (n *lane) close() { n.addSilence(workload.Never, nil) }
 
 func (n *lane) addSilence(to sim.Time, ending *Message) {
-	n.silences = append(n.silences, silence{from: n.last, to: to, newest: n.newest, before: n.consumer, ending: ending})
+	n.silences = append(n.silences, silence{from: n.last, to: to, newest: n.newest, ending: ending})
 }
 
 // findSilence returns the first silence that ends after an instant.
@@ -93,7 +103,7 @@ func (n *lane) findSilence(t sim.Time) int {
 // wait enters a late message, if it has met a silence. It waits no longer once a later message has been served.
 func (n *lane) wait(m *Message) {
 	if n.producers == nil {
-		n.producers = map[uint32]bool{}
+		n.producers, n.stored = map[uint32]bool{}, map[receiver][]wait{}
 	}
 	n.producers[m.ID.Producer()] = true
 
@@ -109,68 +119,75 @@ func (n *lane) wait(m *Message) {
 	}
 
 	w.to = min(w.to, rest[end-1].to)
-	n.waits = append(n.waits, w)
-	if from := max(w.from, m.Stored); from < w.to {
-		n.stored = append(n.stored, wait{from: from, to: w.to})
+	stored := max(w.from, m.Stored)
+	if stored >= w.to {
+		n.unstored = append(n.unstored, w)
+		return
 	}
+
+	if stored > w.from {
+		n.unstored = append(n.unstored, wait{from: w.from, to: stored})
+	}
+	k := receiver{m.Client, m.Consumer, m.ServedBy}
+	n.stored[k] = append(n.stored[k], wait{from: stored, to: w.to, last: m})
 }
 
-// unite joins the waits that touch, and those between which isBridged holds.
-func unite(waits []wait, isBridged func(from, to sim.Time) bool) (united []wait) {
+// unite joins the waits that touch.
+func unite(waits []wait) (united []wait) {
 	slices.SortFunc(waits, func(a, b wait) int { return cmp.Compare(a.from, b.from) })
 	for _, w := range waits {
 		last := len(united) - 1
 		switch {
-		case last < 0 || (w.from > united[last].to && !isBridged(united[last].to, w.from)):
+		case last < 0 || w.from > united[last].to:
 			united = append(united, w)
-		case w.to > united[last].to:
+		case w.to > united[last].to || (w.to == united[last].to && united[last].last == nil):
 			united[last].to, united[last].last = w.to, w.last
 		}
 	}
 	return united
 }
 
-// findSpans keeps the parts of the waits that lie in one silence and are longer than the limit. A break of up to longestBreak
-// does not end a wait.
-func (n *lane) findSpans(t *Traffic, longestBreak sim.Time) {
-	n.stored = unite(n.stored, func(_, _ sim.Time) bool { return false })
-	waits := unite(n.waits, func(from, to sim.Time) bool {
-		isSilent := n.silences[n.findSilence(to)].from < from
-		return isSilent && to-from <= longestBreak
-	})
+// listWaits returns the waits of the lane without own time, and with the silent breaks of up to longestBreak between them.
+func (n *lane) listWaits(own OwnTime, longestBreak sim.Time) []wait {
+	counted := unite(n.unstored)
+	all := slices.Clone(counted)
+	for _, k := range slices.SortedFunc(maps.Keys(n.stored), receiver.compare) { //mqsim:unordered they are sorted
+		for _, w := range unite(n.stored[k]) {
+			all = append(all, w)
+			counted = append(counted, n.dropOwnTime(own, w)...)
+		}
+	}
 
-	for _, w := range waits {
+	all = unite(all)
+	for i := 1; i < len(all); i++ {
+		from, to := all[i-1].to, all[i].from
+		if isSilent := n.silences[n.findSilence(to)].from < from; isSilent && to-from <= longestBreak {
+			counted = append(counted, wait{from: from, to: to})
+		}
+	}
+	return unite(counted)
+}
+
+// findSpans keeps the parts of the waits that lie in one silence and are longer than the limit.
+func (n *lane) findSpans(own OwnTime, longestBreak sim.Time) {
+	for _, w := range n.listWaits(own, longestBreak) {
 		for i := n.findSilence(w.from); i < len(n.silences) && n.silences[i].from <= w.to; i++ {
 			s := &n.silences[i]
 			from, to := max(s.from, w.from), min(s.to, w.to)
-			if to-from-n.measureOwnTime(t, s, from, to) <= n.limit {
+			if to-from <= n.limit {
 				continue
 			}
 
 			span := &Span{Client: n.client, Part: n.part, From: from, To: s.to, Worked: s.from, WorksAgain: s.to, LongestBreak: longestBreak, Ending: s.ending}
 			if s.to-n.limit > to { // no success follows closely
 				span.To, span.Ending = to, nil
-				span.HasFailed, span.hasResumed = !w.last.Served && !w.last.Resumed, w.last.Resumed
+				span.hasResumed = w.last == nil || w.last.Resumed
+				span.HasFailed = !span.hasResumed && !w.last.Served
 			}
 			n.spans = append(n.spans, span)
 		}
 	}
-	n.waits, n.stored = nil, nil
-}
-
-// measureOwnTime returns how much of a wait the consumer that ended it has spent on its own work. Only the time counts in which
-// it could have had a message.
-func (n *lane) measureOwnTime(t *Traffic, s *silence, from, to sim.Time) sim.Time {
-	i := sort.Search(len(n.stored), func(i int) bool { return n.stored[i].to > from })
-	if t.OwnTime == nil || i == len(n.stored) || n.stored[i].from >= to {
-		return 0
-	}
-
-	consumer, part := s.before, n.part
-	if s.ending != nil {
-		consumer, part = s.ending.Consumer, s.ending.ServedBy
-	}
-	return t.OwnTime(n.client, consumer, part, max(from, n.stored[i].from), to)
+	n.unstored, n.stored = nil, nil
 }
 
 // measureSilenceAfter returns the time from an instant to the next success; 0 if that is within the limit.

@@ -40,6 +40,8 @@ type Message struct {
 	Served         bool
 	// Resumed says of one that was not served that its client is known to have worked again at End.
 	Resumed bool
+	// IsWaiting says of one that was not served that End is only the end of the run.
+	IsWaiting bool
 }
 
 // Traffic is all that the rule reads of writes or of reads.
@@ -52,10 +54,8 @@ type Traffic struct {
 	// An outage counts if it outlasts Warmup, and has lasted for the SLO by LoadEnd. After the load, no later message could overtake
 	// one that is stuck, so that a working partition would seem to be down.
 	Warmup, LoadEnd sim.Time
-	// BusyTime, if set, returns for how much of a wait for a partition, which a consumer has ended, its subscriber was working.
-	BusyTime func(consumer int32, part uint32, from, to sim.Time) sim.Time
-	// OwnTime, if set, is the part of that in which the partition could have been read. The consumer may be Nobody.
-	OwnTime func(client, consumer int32, part uint32, from, to sim.Time) sim.Time
+	// OwnTime is nil for writes.
+	OwnTime OwnTime
 }
 
 // Limit returns how long a message of a client may wait.
@@ -66,6 +66,8 @@ type Late struct {
 	Message
 	// Overtaken says that its lane had served a message which was due a whole limit later.
 	Overtaken bool
+
+	isExcused bool
 }
 
 // Outage is a period in which some lane was down.
@@ -116,28 +118,25 @@ func Measure(t Traffic, count func(m *Message, isInTime bool)) *Figures {
 	f := &Figures{Traffic: t, clients: make([]client, len(t.Delays))}
 	f.everybody = newLane(Nobody, Anywhere, t.SLO+slices.Max(append(slices.Clone(t.Delays), 0)))
 	for m := range t.Messages {
-		isLate := f.add(m)
-		if !isLate && count != nil {
-			count(m, true)
+		isInTime := f.add(m)
+		if count != nil {
+			count(m, isInTime)
 		}
 	}
 
 	if len(f.Late) > 0 {
 		f.findOutages()
 	}
-	for i := 0; count != nil && i < len(f.Late); i++ {
-		m := &f.Late[i].Message
-		count(m, f.isExcused(m))
-	}
 	return f
 }
 
-// add enters a message in its lanes, and keeps it if it is late.
-func (f *Figures) add(m *Message) (isLate bool) {
+// add enters a message in its lanes, and keeps it if it is late, whether by own time or not.
+func (f *Figures) add(m *Message) (isInTime bool) {
 	lanes, limit := f.lanesOf(m, m.Part), f.Limit(m.Client)
-	isLate = !m.Served || m.End-m.Since > limit
-	if isLate {
-		f.Late = append(f.Late, Late{Message: *m, Overtaken: lanes[len(lanes)-1].newest > m.Due+limit})
+	isInTime = m.Served && m.End-m.Since <= limit
+	if !isInTime {
+		isInTime = f.isExcused(m)
+		f.Late = append(f.Late, Late{Message: *m, Overtaken: lanes[len(lanes)-1].newest > m.Due+limit, isExcused: isInTime})
 	}
 	if m.Weight > 0 {
 		for _, n := range lanes {
@@ -153,25 +152,7 @@ func (f *Figures) add(m *Message) (isLate bool) {
 			n.serve(m)
 		}
 	}
-	return isLate
-}
-
-// isExcused reports whether a late message was served in time if the own time of its consumer is left out. While its partition is
-// down, no time is the consumer's own.
-func (f *Figures) isExcused(m *Message) bool {
-	limit, stored := f.Limit(m.Client), max(m.Since, m.Stored)
-	if !m.Served || f.BusyTime == nil || stored >= m.End || m.End-m.Since-f.BusyTime(m.Consumer, m.ServedBy, stored, m.End) > limit {
-		return false
-	}
-
-	var down sim.Time
-	for _, s := range f.laneOf(m.Client, m.Part).spansWithin(m.Since, m.End) {
-		down += min(s.To, m.End) - max(s.From, m.Since)
-		if down > limit {
-			return false
-		}
-	}
-	return true
+	return isInTime
 }
 
 // laneOf returns the lane of a client on a partition, or on all of them.
@@ -216,6 +197,9 @@ func (f *Figures) findOutages() {
 	}
 	for i := range f.Late {
 		m := &f.Late[i].Message
+		if f.Late[i].isExcused {
+			continue
+		}
 		for _, n := range f.lanesOf(m, m.Part) {
 			n.wait(m)
 		}
@@ -223,7 +207,7 @@ func (f *Figures) findOutages() {
 
 	var spans []*Span
 	for _, n := range all {
-		n.findSpans(&f.Traffic, f.findLongestBreak(n))
+		n.findSpans(f.OwnTime, f.findLongestBreak(n))
 		for _, s := range n.spans {
 			s.Unseen = f.measureUnseen(s)
 		}

@@ -224,13 +224,3 @@ func Succeeded(send *workload.Send) bool {
 	const ok = 1 // the index in History.Statuses
 	return send.Outcome() == models.Acked && send.Status <= ok
 }
-
-// ListStints returns the periods in which a partition waited for the busy consumer that held it.
-func (e *Evidence) ListStints(group int, part uint32) (list []workload.Stint) {
-	for _, s := range e.Log[Lane{true, group, part}] {
-		if holder := e.Consumer(s.Host); holder >= 0 && s.IsNewWork() {
-			list = append(list, workload.Stint{Consumer: holder, From: s.From, To: s.To})
-		}
-	}
-	return list
-}

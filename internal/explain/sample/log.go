@@ -124,14 +124,20 @@ func StopsReads(c blocker.Cause) bool {
 	return c.Has(blocker.Unowned) || (c.Found() && !c.Has(blocker.Selective) && !slices.Contains(readable, c.Kind))
 }
 
-// Unreachable returns for how much of a period a failure kept a group from reading a partition.
-func (l Log) Unreachable(group int, part uint32, from, to sim.Time) (total sim.Time) {
-	for _, s := range Within(l[Lane{true, group, part}], from, to) {
-		if StopsReads(s.Cause) {
-			total += s.Overlap(from, to)
+// FindAccess returns how a group could read a partition.
+func (e *Evidence) FindAccess(group int, part uint32) (a workload.Access) {
+	for _, s := range e.Log[Lane{true, group, part}] {
+		period := workload.Period{From: s.From, To: s.To}
+		switch {
+		case StopsReads(s.Cause):
+			a.Unreachable = append(a.Unreachable, period)
+		case s.Kind == blocker.SlowNetwork:
+			a.Slowed = append(a.Slowed, period)
+		case s.IsNewWork() && e.Consumer(s.Host) >= 0:
+			a.Stints = append(a.Stints, workload.Stint{Period: period, Consumer: e.Consumer(s.Host)})
 		}
 	}
-	return total
+	return a
 }
 
 // BlockedUntil returns until when a resource alarm keeps the broker from reading what a producer writes at an instant; that

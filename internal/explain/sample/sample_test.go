@@ -1,6 +1,7 @@
 package sample
 
 import (
+	"slices"
 	"testing"
 
 	"github.com/stretchr/testify/require"
@@ -28,15 +29,17 @@ func TestOverlay(t *testing.T) {
 }
 
 func TestUnreachable(t *testing.T) {
-	for cause, want := range map[blocker.Cause]sim.Time{
-		{}:                           0,
-		{Kind: blocker.ServerDown}:   3,
-		{Kind: blocker.SlowConsumer}: 0,
-		{Kind: blocker.Rebalance}:    0,
-		{Kind: blocker.Rebalance, Traits: blocker.Unowned}:    3,
-		{Kind: blocker.DeadMember, Traits: blocker.Selective}: 0,
+	for cause, isUnreachable := range map[blocker.Cause]bool{
+		{}:                           false,
+		{Kind: blocker.ServerDown}:   true,
+		{Kind: blocker.SlowConsumer}: false,
+		{Kind: blocker.SlowNetwork}:  false,
+		{Kind: blocker.Rebalance}:    false,
+		{Kind: blocker.Rebalance, Traits: blocker.Unowned}:    true,
+		{Kind: blocker.DeadMember, Traits: blocker.Selective}: false,
 	} {
-		require.Equal(t, want, Log{{Read: true}: {{Cause: cause, From: 2, To: 9}}}.Unreachable(0, 0, 0, 5), cause.Kind)
+		e := Evidence{Log: Log{{Read: true}: {{Cause: cause, From: 2, To: 9}}}}
+		require.Equal(t, isUnreachable, slices.Contains(e.FindAccess(0, 0).Unreachable, workload.Period{From: 2, To: 9}), cause.Kind)
 	}
 }
 

@@ -97,7 +97,7 @@ var internalMetrics = regexp.MustCompile(`^(lost\.[a-z].*|violations|stranded|ca
 func (r *run) check() {
 	sc, sys := r.scenario, r.spec.System
 	in := &checker.Input{History: r.driver.History(), Warmup: sc.Warmup, Duration: sc.Duration, Ended: r.ended - r.origin,
-		SLO: sc.SLO, Own: sys.Table.Metrics, Invalid: r.out.Doubts, Unreachable: r.unreachable, Stints: r.listStints,
+		SLO: sc.SLO, Own: sys.Table.Metrics, Invalid: r.out.Doubts, Access: r.findAccess,
 		Unscanned: true}
 	res := &result.Result{Scenario: sc.Name, System: sys.Name, Model: sys.Model, Seed: sc.Seed, Digest: sc.Digest(sys.Name), TraceHash: report.RealRun,
 		Machines: len(sys.Hosts),

@@ -51,10 +51,9 @@ type run struct {
 	finalSends *workload.FinalSends
 	producers  []*client // all their incarnations
 
-	consumers []*client            // all their incarnations
-	heard     map[reading]bool     // has had a delivery, since probe last cleared this
-	unread    map[reading][]period // see watchReads
-	stints    map[reading][]workload.Stint
+	consumers []*client                   // all their incarnations
+	heard     map[reading]bool            // has had a delivery, since probe last cleared this
+	access    map[reading]workload.Access // see watchReads
 	watched   sim.Time
 	preloaded map[string]*process // the JVMs of the consumers that start late, by host
 	// subscribed is when all RocketMQ consumers have sent a second heartbeat. A broker that missed the first rejects their pulls until then.
@@ -75,8 +74,7 @@ func Run(sc *scenarios.Scenario, spec *product.Cluster, m Machine, progress func
 	sys := spec.System
 	r := &run{Cluster: spec.Cluster, Pacer: spec.Cluster.(models.Pacer), scenario: sc, spec: spec, machine: m, progress: progress,
 		world: sim.NewWorld(sc.Seed, sc.Hardware.NetSpec()), cuts: map[sandbox.Link]bool{}, off: map[*sim.Host]bool{},
-		heard: map[reading]bool{}, unread: map[reading][]period{}, stints: map[reading][]workload.Stint{},
-		preloaded: map[string]*process{}}
+		heard: map[reading]bool{}, access: map[reading]workload.Access{}, preloaded: map[string]*process{}}
 	r.world.OnEmit(func(sim.DomainEvent) { r.changed = true })
 	r.installServers()
 	load := sc.Workload(sys)

@@ -1,0 +1,77 @@
+package outage
+
+import (
+	"github.com/mqsim/mqsim/models/workload"
+	"github.com/mqsim/mqsim/sim"
+)
+
+// This file takes the time that subscribers spend on their own work out of the waits for stored messages.
+
+// OwnTime tells how a subscriber has spent a period in which a stored message waited for it.
+type OwnTime interface {
+	// Measure returns how much of the period was its own time.
+	Measure(m *Message, from, to sim.Time) sim.Time
+	// ListRest returns the other parts of the period, in order of time.
+	ListRest(m *Message, from, to sim.Time) []workload.Period
+}
+
+// workPerRest is how much longer than it rests a consumer must work to count as fully busy. Even such a consumer rests while it
+// fetches. One that rests more has run out of messages, so its work does not explain why others wait.
+const workPerRest = 7
+
+// isExcused reports whether a message was late only by the own time of its subscriber.
+func (t *Traffic) isExcused(m *Message) bool {
+	stored := max(m.Since, m.Stored)
+	if t.OwnTime == nil || stored >= m.End || (!m.Served && !m.IsWaiting) {
+		return false
+	}
+	own := t.OwnTime.Measure(m, stored, m.End)
+	return own > 0 && m.End-m.Since-own <= t.Limit(m.Client)
+}
+
+// stall is a period in which a subscriber was not fully busy, and how long it rested in it.
+type stall struct {
+	workload.Period
+	rest sim.Time
+}
+
+// listStalls joins the rests of a subscriber unless it was fully busy between them. It works as a leaky bucket, which rests fill
+// and work drains. A stall lasts until the bucket was last at its fullest, and work of over a limit always ends it.
+func listStalls(rests []workload.Period, limit sim.Time) (list []stall) {
+	var level, peak, rested, previous sim.Time
+	for _, r := range rests {
+		level -= r.From - previous
+		if len(list) == 0 || level < 0 {
+			list = append(list, stall{Period: r})
+			level, peak, rested = 0, 0, 0
+		}
+
+		previous = r.To
+		rested += r.To - r.From
+		level = min(limit, level+workPerRest*(r.To-r.From))
+		if last := &list[len(list)-1]; level >= peak {
+			peak = level
+			last.To, last.rest = r.To, rested
+		}
+	}
+	return list
+}
+
+// dropOwnTime returns what remains of a wait for stored messages in the silences of the lane.
+func (n *lane) dropOwnTime(own OwnTime, w wait) (waits []wait) {
+	for i := n.findSilence(w.from); i < len(n.silences) && n.silences[i].from < w.to; i++ {
+		from, to := max(n.silences[i].from, w.from), min(n.silences[i].to, w.to)
+		for _, s := range listStalls(own.ListRest(w.last, from, to), n.limit) {
+			if isBrief := s.rest <= n.limit && 2*s.rest <= to-from; isBrief {
+				continue
+			}
+
+			piece := wait{from: s.From, to: s.To}
+			if w.to-s.To <= n.limit {
+				piece.to, piece.last = to, w.last
+			}
+			waits = append(waits, piece)
+		}
+	}
+	return waits
+}
