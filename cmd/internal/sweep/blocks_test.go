@@ -190,24 +190,12 @@ func checkFix(t *testing.T, sc *scenarios.Scenario, system string, seeds int) {
 		for name, side := range map[string]*traffic{"writes": &o.history.writes, "reads": &o.history.reads} {
 			stall, on, limit := side.longestStall(duration(o.Window[0]), duration(o.Window[1]-o.Ledger.SLO)) // a later one is not yet an outage
 			waiting := slices.DeleteFunc(slices.Clone(side.waits[on]), func(w wait) bool { return w.from < stall.from || w.from > stall.to })
-			isOutage := len(waiting) >= tenMessages && !stall.unconfirmed && !side.isBusyElsewhere(on, stall)
+			isOutage := len(waiting) >= tenMessages && !stall.unconfirmed
 			if printed := readRemaining(reruns[1], reruns[2], name); isOutage {
-				require.LessOrEqual(t, stall.to-stall.from, printed+printed/10+2*limit, "%s with seed %d, despite\n%s", name, o.Seed, reruns[0])
+				require.LessOrEqual(t, stall.to-stall.from-side.measureOwnTime(on, stall), printed+printed/10+2*limit, "%s with seed %d, despite\n%s", name, o.Seed, reruns[0])
 			}
 		}
 	}
-}
-
-// isBusyElsewhere reports whether a group spends a whole stall on the backlog of its other lanes. That is lag, and no outage.
-func (t *traffic) isBusyElsewhere(l lane, stall wait) bool {
-	limit := t.limitOf(l)
-	busy := []wait{{from: stall.from, to: stall.from + limit}}
-	for _, w := range t.collectWaits(l.owner) {
-		if w.served && w.bad(limit) && stall.from < w.to && w.to < stall.to {
-			busy = append(busy, wait{from: w.to, to: w.to + limit})
-		}
-	}
-	return !t.ofProducers && measureUnion(append(busy, stall)) == measureUnion(busy)
 }
 
 // checkLosses: the line of each loss says which messages it has, and a table of reruns has a column for it.

@@ -61,6 +61,7 @@ type lane struct{ owner, key string }
 // traffic holds the waits of one side, and how long a wait may take: for each owner, and for a group also on each topic.
 type traffic struct {
 	ofProducers bool
+	slo         time.Duration
 
 	waits map[lane][]wait
 	limit map[string]time.Duration
@@ -68,7 +69,11 @@ type traffic struct {
 	vanished map[lane][]time.Duration
 	// missed are those of other messages that a group may have been owed and did not receive.
 	missed map[lane][]time.Duration
-	end    time.Duration // of the run
+	// unacknowledged are the waits for the messages that were delivered although their send failed.
+	unacknowledged []wait
+	end            time.Duration // of the run
+	// joinsLate has the groups that subscribed only after the load had begun.
+	joinsLate map[string]bool
 	// deliveries are the times of all deliveries, also those of a message that a group already had.
 	deliveries map[lane][]time.Duration
 }
@@ -130,7 +135,7 @@ type delivery struct {
 func readHistory(history []byte, slo, load time.Duration) (*figures, error) {
 	f := &figures{
 		writes: traffic{ofProducers: true, waits: map[lane][]wait{}, limit: map[string]time.Duration{}},
-		reads:  traffic{waits: map[lane][]wait{}, limit: map[string]time.Duration{}, vanished: map[lane][]time.Duration{}, missed: map[lane][]time.Duration{}},
+		reads:  traffic{slo: slo, waits: map[lane][]wait{}, limit: map[string]time.Duration{}, vanished: map[lane][]time.Duration{}, missed: map[lane][]time.Duration{}},
 
 		delivered: map[string]*tally{}, undelivered: map[string]*tally{}, canFinish: map[string]bool{}, duringLoad: map[string]bool{},
 	}
@@ -138,6 +143,7 @@ func readHistory(history []byte, slo, load time.Duration) (*figures, error) {
 		sends: map[int64]*sent{}, groupOf: map[string]string{"audit": "audit"}, subscribed: map[lane]time.Duration{},
 		fresh: map[string]bool{}, unconfirmed: map[string]bool{},
 	}
+	f.reads.joinsLate = map[string]bool{}
 	limitOf, limited := map[string]time.Duration{}, map[string][]string{} // by consumer: its limit, and the keys of those that it is part of
 	var last historyEntry
 	if err := json.Unmarshal(history[bytes.LastIndexByte(bytes.TrimSpace(history), '\n')+1:], &last); err != nil {
@@ -164,6 +170,9 @@ func readHistory(history []byte, slo, load time.Duration) (*figures, error) {
 			}
 		case "subscribe invoke":
 			f.canFinish[e.Group] = f.canFinish[e.Group] || e.Delay < last.Time
+			if !f.duringLoad[e.Group] {
+				f.reads.joinsLate[e.Group] = e.Time > 0
+			}
 			f.duringLoad[e.Group] = f.duringLoad[e.Group] || e.Time < load
 			if e.Delay >= last.Time { // no message could ever be late
 				e.Delay = 0
@@ -255,6 +264,7 @@ func (r *record) count(f *figures) {
 			for group, messages := range received { // it was stored nonetheless, and its delivery is a success
 				if got := messages[id]; got != nil && group != "audit" {
 					f.reads.add(lane{group, got.key}, wait{from: got.at, to: got.at, served: true, unowed: true, order: [2]time.Duration{s.from, s.from}})
+					f.reads.unacknowledged = append(f.reads.unacknowledged, wait{from: s.from, to: got.at})
 				}
 			}
 			continue
@@ -463,11 +473,37 @@ func (t *traffic) longestStall(warmup, until time.Duration) (longest wait, on la
 	return longest, on, limit
 }
 
+// measureOwnTime returns how much of a wait a group may have spent on joining, and on processing the messages that it received.
+func (t *traffic) measureOwnTime(l lane, w wait) time.Duration {
+	if t.ofProducers {
+		return 0
+	}
+
+	process := t.limitOf(l) - t.slo
+	own, joined := process, t.end
+	for other, times := range t.deliveries {
+		if other.owner != l.owner {
+			continue
+		}
+		joined = min(joined, times[0])
+		for _, at := range times {
+			if w.from < at && at <= w.to {
+				own += process
+			}
+		}
+	}
+	if t.joinsLate[l.owner] && joined < t.end {
+		own += max(0, min(joined, w.to)-w.from)
+	}
+	return own
+}
+
 // listSilences returns the periods of over a limit without any success on some lanes. waited has, of each, the time from the first
 // message that waited in it to the last.
 func (t *traffic) listSilences(from, limit time.Duration, counts func(lane) bool) (waited, silent []wait) {
 	successes := []time.Duration{from, t.end}
-	var bad []wait
+	var bad []sent
+	var served []wait
 	for l, times := range t.deliveries {
 		if counts(l) {
 			successes = append(successes, times...)
@@ -478,8 +514,11 @@ func (t *traffic) listSilences(from, limit time.Duration, counts func(lane) bool
 			if counts(l) && w.served && t.ofProducers { // a delivery can precede its acknowledgement, at which its wait would end
 				successes = append(successes, w.to)
 			}
+			if counts(l) && w.served {
+				served = append(served, w)
+			}
 			if counts(l) && !w.routed && w.bad(t.limitOf(l)) {
-				bad = append(bad, w)
+				bad = append(bad, sent{l, w})
 			}
 		}
 	}
@@ -491,10 +530,18 @@ func (t *traffic) listSilences(from, limit time.Duration, counts func(lane) bool
 			continue
 		}
 
+		var newest time.Duration = math.MinInt64 // earlier messages have been overtaken
+		for _, w := range served {
+			if w.to <= before {
+				newest = max(newest, w.order[1])
+			}
+		}
+
 		first, last := after, before
 		for _, w := range bad {
-			if w.from < after && w.to > before {
-				first, last = min(first, max(w.from, before)), max(last, min(w.to, after))
+			from, to := max(w.from, before), min(w.to, after)
+			if w.from < after && w.to > before && w.order[1] >= newest {
+				first, last = min(first, from+t.measureOwnTime(w.lane, wait{from: from, to: to})), max(last, to)
 			}
 		}
 		silent = append(silent, wait{from: before, to: after})
@@ -524,9 +571,10 @@ func (t *traffic) largestLimit() time.Duration {
 }
 
 // listTrouble returns the periods in which some lane had a stall or a message that failed, was late, or was lost or skipped.
-func (t *traffic) listTrouble() (bad []wait) {
+func (t *traffic) listTrouble() []wait {
+	bad := slices.Clone(t.unacknowledged)
 	for l, waits := range t.waits {
-		bad = append(bad, t.stalls(l, true)...)
+		bad = slices.Concat(bad, t.stalls(l, true), t.stalls(lane{l.owner, topic(l.key)}, true))
 		for _, w := range waits {
 			w.to = max(w.to, w.unproven)
 			if w.bad(t.limitOf(l)) {

@@ -163,9 +163,10 @@ func (s *trust) compare(t *testing.T, sc *scenarios.Scenario, r *result.Result, 
 	return slices.Concat(differences, compareAvailability(sc, r, f), s.compareOutages(sc, r, f), compareStops(sc, r, f))
 }
 
-// compareAvailability counts the writes that were acknowledged in time. The history does not show the weight of an unscheduled message.
+// compareAvailability counts the writes that were acknowledged in time. The history does not show the weight of an unscheduled message,
+// nor whether an alarm has held up an unconfirmed one that was delivered late.
 func compareAvailability(sc *scenarios.Scenario, r *result.Result, f *figures) (differences []string) {
-	var due, inTime int64
+	var due, inTime, unconfirmed int64
 	for l, waits := range f.writes.waits {
 		for _, w := range waits {
 			if w.from < time.Duration(sc.Warmup) || w.from >= time.Duration(sc.Duration) {
@@ -174,13 +175,17 @@ func compareAvailability(sc *scenarios.Scenario, r *result.Result, f *figures) (
 			due++
 			if !w.bad(f.writes.limitOf(l)) {
 				inTime++
+				if w.unproven-w.from > f.writes.limitOf(l) {
+					unconfirmed++
+				}
 			}
 		}
 	}
 
 	_, _, isScheduled := scheduled(sc)
-	if got, want := r.Metrics["write_availability"], result.Percent(inTime, due); isScheduled && got != want {
-		differences = append(differences, fmt.Sprintf("write_availability is %s, and %s in the history", got, want))
+	got, least, most := r.Metrics["write_availability"], result.Percent(inTime-unconfirmed, due), result.Percent(inTime, due)
+	if isScheduled && (got < least || got > most) {
+		differences = append(differences, fmt.Sprintf("write_availability is %s, and %s to %s in the history", got, least, most))
 	}
 	return differences
 }
@@ -188,7 +193,9 @@ func compareAvailability(sc *scenarios.Scenario, r *result.Result, f *figures) (
 // compareOutages bounds the longest outage of each side. It is at most as long as the trouble in the history, which for reads includes
 // that of writes. It is at least the longest stall of a lane, within the limit of a wait or 10 %, apart from what the history cannot tell:
 //   - a lane that only awaits its turn is not down, so its stall is reported as degraded service or lag;
-//   - a stall ends when its producer begins to work off its backlog.
+//   - a stall ends when its producer begins to work off its backlog;
+//   - a consumer's own time is left out, of which the history gives only an upper bound;
+//   - an outage without an end has only a lower bound.
 func (s *trust) compareOutages(sc *scenarios.Scenario, r *result.Result, f *figures) (differences []string) {
 	for side, traffic := range map[result.Side]*traffic{result.WriteSide: &f.writes, result.ReadSide: &f.reads} {
 		worst, on, limit := traffic.longestStall(time.Duration(sc.Warmup), time.Duration(sc.Duration-sc.SLO))
@@ -214,6 +221,8 @@ func (s *trust) compareOutages(sc *scenarios.Scenario, r *result.Result, f *figu
 			s.equal++
 		case outage < stall && (slow >= stall-margin || stall <= 2*limit):
 		case outage < stall && side == result.WriteSide && traffic.resumed(on, worst)-worst.from <= outage+margin:
+		case outage < stall && stall-traffic.measureOwnTime(on, worst) <= outage+margin:
+		case outage < stall && worst.to == traffic.end && slices.ContainsFunc(impact.ListOutages(r, side), func(o result.Outage) bool { return o.Open }):
 		case outage > stall && outage <= measureLongest(trouble, max(traffic.largestLimit(), time.Duration(sc.SLO)))+margin:
 		default:
 			differences = append(differences, fmt.Sprintf("%s_outage is %s (degraded or lagging %s), and the longest stall in the history %s (%v, from %s)",
@@ -239,7 +248,13 @@ func compareStops(sc *scenarios.Scenario, r *result.Result, f *figures) (differe
 		}
 	}
 	waited, _ := f.writes.listSilences(from, slo, func(lane) bool { return true })
-	check("writes_stopped", &f.writes, waited, waited)
+	possible := waited
+	for l, waits := range f.writes.waits {
+		if slices.ContainsFunc(waits, func(w wait) bool { return w.unproven-w.from > f.writes.limitOf(l) }) { // an alarm may have held it up
+			possible = f.writes.listTrouble()
+		}
+	}
+	check("writes_stopped", &f.writes, waited, possible)
 
 	// A group that starts in the drain reads old messages, which ends no stop of the others.
 	duringLoad := func(l lane) bool { return f.duringLoad[l.owner] }
