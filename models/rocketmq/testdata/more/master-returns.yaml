@@ -19,6 +19,6 @@ faults:
   - {at: 14s, duration: 2s, action: client-crash, selector: consumer-0}
 expect:
   rocketmq:
-    - {check: waiting >= 600, because: "it stays with the slave, which rejects its pulls, for at least 30 s of 20 messages"}
+    - {check: waiting >= 480, because: "it stays with the slave, which rejects its pulls; the master boots and registers by 66 s, and takes 20 messages/s"}
   v49:
     - {check: e2e_max <= 15s, because: "a commit, a heartbeat and a held pull take up to 5 s each"}

@@ -2,7 +2,7 @@
 name: quorum-ack
 title: copies that are wanted, with fewer replicas than that
 seed: 1
-duration: 60s
+duration: 70s
 workload: {topics: 1, partitionsPerTopic: 2, messageSize: 1KiB, producersPerTopic: 2, producerRate: 50, consumersPerTopic: 1}
 systems:
   fixed: {model: rocketmq, version: "5.3", mode: acting-master, slaves: 2, broker: {brokerRole: SYNC_MASTER, inSyncReplicas: 3}}

@@ -20,7 +20,7 @@ expect:
     - {check: writes_stopped in 42.9s..46s, because: "40 s down and 3 s of boot; without a master in the route each send asks for it anew"}
     - {check: reads_stopped <= 33s, because: "the route without the master comes with the poll of every 30 s, then a retry of a second"}
   v53:
-    - {check: reads_stopped in 42s..75s, because: "a 5.x slave refuses pulls without slaveReadEnable (PullMessageProcessor.rejectRequest); back to the master after a poll of at most 30 s"}
+    - {check: reads_stopped in 42s..87s, because: "a 5.x slave refuses pulls without slaveReadEnable (PullMessageProcessor.rejectRequest); the master registers within 56 s, and a poll takes at most 30 s more"}
   v53-slave-reads:
     - {check: reads_stopped <= 33s, because: as with 4.9}
   v53-quirk-off:
