@@ -122,7 +122,7 @@ func claimsOf(t *testing.T, r *result.Result, table *models.Table) (out []claim)
 		return nil
 	}
 	longest := slices.MaxFunc(stops, func(a, b result.Incident) int { return a.Length().Cmp(b.Length()) })
-	if len(longest.ByPartition) > 0 || longest.Repeats > 1 {
+	if len(longest.ByPartition) > 0 {
 		return nil // it has no single counterpart in a changed run
 	}
 
@@ -204,7 +204,7 @@ var lowerLimits = map[string]string{
 	"broker.group.consumer.heartbeat.interval.ms": "broker.group.consumer.min.heartbeat.interval.ms",
 }
 
-// check repeats the run with a third of the value, with three replicas, with a minimum of one in sync, or with a higher limit.
+// check repeats the run with a third of the value, with three replicas, with a minimum of one in sync, without retries, or with a higher limit.
 func (c *claim) check(t *testing.T, entry scenarios.Entry) {
 	sc, problems := scenarios.LoadFor(entry.File, entry.Data, []string{c.system}) // a system that is like it may refuse the setting
 	require.Empty(t, problems)
@@ -216,6 +216,8 @@ func (c *claim) check(t *testing.T, entry scenarios.Entry) {
 		other = 1
 	case strings.HasSuffix(c.setting, ".max.poll.interval.ms"): // the stop comes from exceeding it, not from waiting for it
 		other, c.unit = c.value*3, 0
+	case strings.HasSuffix(c.setting, ".max.retries"), strings.HasSuffix(c.setting, ".maxReconsumeTimes"):
+		other = 0
 	case c.unit == 0:
 		other = 3
 	}
@@ -227,7 +229,6 @@ func (c *claim) check(t *testing.T, entry scenarios.Entry) {
 		require.NoError(t, sc.Set(c.system+"."+c.setting, strconv.Itoa(other)), "the claim cannot be tried")
 	}
 
-	// A trickle before the wait is part of a long downtime, but not of a short one, which therefore begins later.
 	waits := slices.DeleteFunc(waitsOf(o), func(p result.Reason) bool { return p.Setting != c.setting })
 	slack := result.Int(3) / 2
 	took, others := result.Number(0), result.Number(0) // the same outage; it may be gone, or wait for others in the place of this
