@@ -65,8 +65,8 @@ func (o *ownTime) findConsumer(m *outage.Message, from, to sim.Time) (consumer i
 	return int(m.Consumer), o.h.Consumers[m.Consumer].FindStart(m.End)
 }
 
-// findHeld returns when the holders of a partition were working. That includes the message in hand at the end of a stint,
-// which no delivery shows if the consumer has crashed.
+// findHeld returns when the holders of a partition were working. That includes the message that one had in hand when it lost
+// the partition, which no delivery shows after a crash. A holder that starts over with its message gets no such excuse.
 func (o *ownTime) findHeld(k reading) timeSet {
 	held, isKnown := o.held[k]
 	if isKnown {
@@ -74,11 +74,11 @@ func (o *ownTime) findHeld(k reading) timeSet {
 	}
 
 	var list []workload.Period
-	for _, s := range o.findAccess(k).stints {
-		lastBegan := max(s.From, s.To-o.findProcessTime(s.Consumer, s.To))
-		list = append(list, o.work[s.Consumer].listWithin(s.From, lastBegan)...)
-		if lastBegan < s.To {
-			list = append(list, workload.Period{From: lastBegan, To: s.To})
+	stints := o.findAccess(k).stints
+	for i, s := range stints {
+		list = append(list, o.work[s.Consumer].listWithin(s.From, s.To)...)
+		if isLast := i+1 == len(stints) || stints[i+1].Consumer != s.Consumer; isLast {
+			list = append(list, workload.Period{From: max(s.From, s.To-o.findProcessTime(s.Consumer, s.To)), To: s.To})
 		}
 	}
 	o.held[k] = unite(list)

@@ -19,6 +19,9 @@ type timeSet struct {
 func unite(list []workload.Period) (s timeSet) {
 	slices.SortFunc(list, func(a, b workload.Period) int { return cmp.Compare(a.From, b.From) })
 	for _, p := range list {
+		if p.From >= p.To {
+			continue
+		}
 		if last := len(s.periods) - 1; last >= 0 && p.From <= s.periods[last].To {
 			s.periods[last].To = max(s.periods[last].To, p.To)
 			continue
