@@ -80,7 +80,7 @@ func (l *Ledger) listIncidents(side result.Side, f, whole *outage.Figures) (list
 
 	var slow []outage.Late
 	for _, m := range f.Late {
-		first, last := f.FindHolders(&m.Message)
+		first, last := f.FindHolders(&m)
 		if in := incidentOf[first]; in != nil {
 			t.count(in, &m)
 		}

@@ -66,8 +66,8 @@ type Late struct {
 	Message
 	// Overtaken says that its lane had served a message which was due a whole limit later.
 	Overtaken bool
-
-	isExcused bool
+	// IsExcused says that it was in time without own time.
+	IsExcused bool
 }
 
 // Outage is a period in which some lane was down.
@@ -136,7 +136,7 @@ func (f *Figures) add(m *Message) (isInTime bool) {
 	isInTime = m.Served && m.End-m.Since <= limit
 	if !isInTime {
 		isInTime = f.isExcused(m)
-		f.Late = append(f.Late, Late{Message: *m, Overtaken: lanes[len(lanes)-1].newest > m.Due+limit, isExcused: isInTime})
+		f.Late = append(f.Late, Late{Message: *m, Overtaken: lanes[len(lanes)-1].newest > m.Due+limit, IsExcused: isInTime})
 	}
 	if m.Weight > 0 {
 		for _, n := range lanes {
@@ -197,7 +197,7 @@ func (f *Figures) findOutages() {
 	}
 	for i := range f.Late {
 		m := &f.Late[i].Message
-		if f.Late[i].isExcused {
+		if f.Late[i].IsExcused {
 			continue
 		}
 		for _, n := range f.lanesOf(m, m.Part) {
@@ -298,8 +298,11 @@ func extend(t, length sim.Time) sim.Time {
 
 // FindHolders returns the first and the last span in which a message waited on its partition, or else for all of its client's traffic.
 // Both are nil if it waited in none.
-func (f *Figures) FindHolders(m *Message) (first, last *Span) {
-	for _, n := range slices.Backward(f.lanesOf(m, m.Part)[1:]) {
+func (f *Figures) FindHolders(m *Late) (first, last *Span) {
+	if m.IsExcused {
+		return nil, nil
+	}
+	for _, n := range slices.Backward(f.lanesOf(&m.Message, m.Part)[1:]) {
 		if within := n.spansWithin(m.Since, m.End); len(within) > 0 {
 			return within[0], within[len(within)-1]
 		}
