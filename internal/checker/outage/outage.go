@@ -310,7 +310,7 @@ func (f *Figures) FindHolders(m *Late) (first, last *Span) {
 	return nil, nil
 }
 
-// MeasureShares returns, for each of the Outages, the percentage of the load in it that was due where its client was down.
+// MeasureShares returns, for each of the Outages, the percentage of the load in it that was due where its client was down, or reached no partition.
 func (f *Figures) MeasureShares() []result.Number {
 	if len(f.Outages) == 0 {
 		return nil
@@ -323,7 +323,8 @@ func (f *Figures) MeasureShares() []result.Number {
 			continue
 		}
 		load[i] += m.Weight
-		if slices.ContainsFunc(f.lanesOf(m, m.Part), func(n *lane) bool { return len(n.spansWithin(m.Due, m.Due)) > 0 }) {
+		isDown := func(n *lane) bool { return len(n.spansWithin(m.Due, m.Due)) > 0 }
+		if reachedNone := m.Part == Anywhere && !m.Served; reachedNone || slices.ContainsFunc(f.lanesOf(m, m.Part), isDown) {
 			hit[i] += m.Weight
 		}
 	}
