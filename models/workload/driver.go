@@ -66,6 +66,7 @@ func NewDriver(w *sim.World, c models.Cluster, cfg *models.Config, spec *Spec) *
 			for k := range s.Producers[g].Count {
 				p := d.addProducer(i, &s.Producers[g], k, byName)
 				info := ProducerInfo{Name: p.spec.Name, Stream: i, Each: p.each(), Keyed: s.Producers[g].Keys > 0, Serial: p.most == 1, Unconfirmed: Unconfirmed(p.spec.OneWay, p.spec.Set)}
+				info.Poisson = p.group.Arrivals == models.Poisson
 				if s.Added > 0 {
 					info.MovingKeys = p.group.Keys
 				}

@@ -38,6 +38,8 @@ type ProducerInfo struct {
 	Serial bool
 	// Unconfirmed says that it takes a send for successful without a response.
 	Unconfirmed bool
+	// Poisson says that its sends fall due at random.
+	Poisson bool
 	// Keyed says that the keys of its messages decide their partitions.
 	Keyed bool
 	// MovingKeys is the number of its keys if added partitions can move them; message n has key n % MovingKeys.

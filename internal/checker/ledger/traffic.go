@@ -25,6 +25,9 @@ const (
 // Traffic returns the waits of all producers, or of the subscribers that read during the load.
 func (l *Ledger) Traffic(side result.Side) outage.Traffic {
 	t := outage.Traffic{SLO: l.run.SLO, Warmup: l.run.Warmup, LoadEnd: l.run.Duration}
+	for _, p := range l.h.Producers {
+		t.Poisson = append(t.Poisson, p.Poisson)
+	}
 	if side == result.WriteSide {
 		t.Messages = l.yieldWrites
 		for _, p := range l.h.Producers {

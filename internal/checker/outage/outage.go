@@ -51,6 +51,8 @@ type Traffic struct {
 	SLO      sim.Time
 	// Delays are the waits that each client asks for, such as linger.ms.
 	Delays []sim.Time
+	// Poisson says, by producer, that its sends fall due at random.
+	Poisson []bool
 	// An outage counts if it outlasts Warmup, and has lasted for the SLO by LoadEnd. After the load, no later message could overtake
 	// one that is stuck, so that a working partition would seem to be down.
 	Warmup, LoadEnd sim.Time
@@ -241,16 +243,29 @@ func (f *Figures) selectCounted(list []Outage) (counted, trailing []Outage) {
 	return counted, trailing
 }
 
-// findLongestBreak returns how far apart two failures can be and still show that a lane was down between them: twice the usual time
-// between two of its messages. After a longer break, its client has paused or has avoided the partition. Several producers can send in
-// step, so each counts for itself.
+// These are the longest breaks of a producer that keeps using a lane, as multiples of its average one.
+const (
+	evenBreak   = 2
+	randomBreak = 10 // one in 22,000 is longer
+)
+
+// findLongestBreak returns how far apart two failures can be and still show that a lane was down between them. After a longer break,
+// its client has paused or has avoided the partition. Several producers can send in step, so each counts for itself.
 func (f *Figures) findLongestBreak(n *lane) sim.Time {
 	load, partitions := n.load, 1
 	if n.part != Anywhere {
 		c := &f.clients[n.client]
 		load, partitions = c.anywhere.load, len(c.byPart)
 	}
-	return max(n.limit, 2*f.LoadEnd/sim.Time(max(load, 1))*sim.Time(partitions*len(n.producers)))
+
+	intervals := 0
+	for p := range n.producers { //mqsim:unordered a sum
+		intervals += evenBreak
+		if int(p) < len(f.Poisson) && f.Poisson[p] {
+			intervals += randomBreak - evenBreak
+		}
+	}
+	return max(n.limit, sim.Time(intervals)*f.LoadEnd/sim.Time(max(load, 1))*sim.Time(partitions))
 }
 
 // measureUnseen returns for how long after a span nothing shows that its client worked again.
