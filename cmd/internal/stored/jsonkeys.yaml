@@ -73,7 +73,7 @@ sections:
       - kind: "`write` or `read`"
       - from, to: its period
       - scope: "`full` if everybody was down at some time in it, and otherwise `partial`"
-      - share: the percentage of the load in that period that it hit
+      - share: the percentage of the load in that period that it hit, or of the whole load if nothing was due then
       - stopped: the longest time in it in which everybody was down
       - open: no success ended it, so its length is a lower bound
 

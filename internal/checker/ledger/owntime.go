@@ -11,14 +11,15 @@ import (
 
 // This file measures the time in which a subscriber was occupied with itself, and so did not wait for its broker.
 
-// ownTime is the outage.OwnTime of a run. Work on other messages is no excuse while a failure keeps a partition from being read,
+// ownTime is the outage.OwnTime of a run. Work on other partitions is no excuse while a failure keeps a partition from being read,
 // or else a busy consumer would hide a dead partition.
 type ownTime struct {
 	*Ledger
 	// These are built when they are first needed.
-	work         []timeSet // by consumer: when it was starting or processing
-	held         map[reading]timeSet
-	lastConsumer map[reading]int
+	work          []timeSet // by consumer: when it was starting or processing
+	held, blocked map[reading]timeSet
+	lastConsumer  map[reading]int
+	fetched       map[reading][]workload.Period // the work on the messages of a partition while it was unreachable
 }
 
 // Measure implements outage.OwnTime.
@@ -26,9 +27,7 @@ func (o *ownTime) Measure(m *outage.Message, from, to sim.Time) sim.Time {
 	k := reading{int(m.Client), m.ServedBy}
 	consumer, heldUntil := o.findConsumer(m, from, to)
 	work := max(o.work[consumer].measure(from, to), o.findHeld(k).measure(from, min(to, heldUntil)))
-
-	readable := to - from - o.findAccess(k).unreachable.measure(from, to)
-	return min(work, max(readable, o.findProcessTime(consumer, to)))
+	return min(work, to-from-o.findBlocked(k).measure(from, to))
 }
 
 // ListRest implements outage.OwnTime.
@@ -36,12 +35,23 @@ func (o *ownTime) ListRest(m *outage.Message, from, to sim.Time) []workload.Peri
 	k := reading{int(m.Client), m.ServedBy}
 	consumer, heldUntil := o.findConsumer(m, from, to)
 	work := unite(slices.Concat(o.work[consumer].listWithin(from, to), o.findHeld(k).listWithin(from, min(to, heldUntil))))
+	return unite(slices.Concat(work.listOutside(from, to), o.findBlocked(k).listWithin(from, to))).periods
+}
 
-	fetched := to
-	if m.Served { // the last message is processed whatever has become of its partition
-		fetched -= o.findProcessTime(consumer, to)
+// findBlocked returns when a partition was unreachable, and none of its messages was being processed.
+func (o *ownTime) findBlocked(k reading) timeSet {
+	blocked, isKnown := o.blocked[k]
+	if isKnown {
+		return blocked
 	}
-	return unite(slices.Concat(work.listOutside(from, to), o.findAccess(k).unreachable.listWithin(from, fetched))).periods
+
+	var list []workload.Period
+	fetched := unite(o.fetched[k])
+	for _, p := range o.findAccess(k).unreachable.periods {
+		list = append(list, fetched.listOutside(p.From, p.To)...)
+	}
+	o.blocked[k] = unite(list)
+	return o.blocked[k]
 }
 
 // findConsumer returns the consumer for which a message waited, and until when it may have waited for other holders of its partition.
@@ -96,11 +106,17 @@ func (o *ownTime) findProcessTime(consumer int, at sim.Time) sim.Time {
 // listWork reads the work of each consumer from the history. Work that brings its subscriber no further, such as that
 // on duplicates or on a message that always fails, does not count.
 func (o *ownTime) listWork() {
-	o.held, o.lastConsumer = map[reading]timeSet{}, map[reading]int{}
+	o.held, o.blocked = map[reading]timeSet{}, map[reading]timeSet{}
+	o.lastConsumer, o.fetched = map[reading]int{}, map[reading][]workload.Period{}
 	all := make([][]workload.Period, len(o.h.Consumers))
-	process := func(consumer int, until sim.Time) {
-		if took := o.findProcessTime(consumer, until); took > 0 {
-			all[consumer] = append(all[consumer], workload.Period{From: until - took, To: until})
+	process := func(consumer int, part uint32, until sim.Time) {
+		p := workload.Period{From: until - o.findProcessTime(consumer, until), To: until}
+		if p.From == p.To {
+			return
+		}
+		all[consumer] = append(all[consumer], p)
+		if k := (reading{o.h.Consumers[consumer].Group, part}); o.findAccess(k).unreachable.measure(p.From, p.To) > 0 {
+			o.fetched[k] = append(o.fetched[k], p)
 		}
 	}
 
@@ -116,19 +132,19 @@ func (o *ownTime) listWork() {
 		}
 		hasBegun[c.Group] = true
 		if d.Flags&workload.First != 0 {
-			process(int(d.Consumer), d.At)
+			process(int(d.Consumer), d.Part, d.At)
 			o.lastConsumer[k] = int(d.Consumer)
 		}
 	}
 	for _, d := range o.h.Failures {
 		if o.h.Send(d.ID) != nil && o.h.Received(o.h.Consumers[d.Consumer].Group, d.ID) > 0 {
-			process(int(d.Consumer), d.At)
+			process(int(d.Consumer), d.Part, d.At)
 		}
 	}
 
 	for i, c := range o.h.Consumers {
-		if len(c.InHand) > 0 {
-			process(i, o.run.Ended)
+		if len(c.InHand) > 0 && o.h.Send(c.InHand[0]) != nil && o.h.Received(c.Group, c.InHand[0]) == 0 {
+			process(i, workload.NoPart, o.run.Ended)
 		}
 		o.work = append(o.work, unite(all[i]))
 	}

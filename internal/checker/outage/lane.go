@@ -56,6 +56,7 @@ type silence struct {
 // wait is a period in which late messages waited without a break.
 type wait struct {
 	from, to sim.Time
+	lead     sim.Time // for how long they had waited already, if own time has cut that off
 	last     *Message // the one that waited until to; nil if own time followed
 }
 
@@ -75,7 +76,8 @@ type Span struct {
 	// Unseen is as in Outage.
 	Unseen sim.Time
 
-	hasResumed bool // see Message.Resumed
+	hasResumed bool     // see Message.Resumed
+	since      sim.Time // From, or the beginning of the wait if own time came first
 }
 
 // IsLast reports whether the lane had no later success.
@@ -179,6 +181,7 @@ func (n *lane) findSpans(own OwnTime, longestBreak sim.Time) {
 			}
 
 			span := &Span{Client: n.client, Part: n.part, From: from, To: s.to, Worked: s.from, WorksAgain: s.to, LongestBreak: longestBreak, Ending: s.ending}
+			span.since = max(s.from, w.from-w.lead)
 			if s.to-n.limit > to { // no success follows closely
 				span.To, span.Ending = to, nil
 				span.hasResumed = w.last == nil || w.last.Resumed

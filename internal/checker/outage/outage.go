@@ -10,10 +10,8 @@ import (
 	"iter"
 	"maps"
 	"slices"
-	"sort"
 
 	"github.com/mqsim/mqsim/models/workload"
-	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/sim"
 )
 
@@ -53,8 +51,8 @@ type Traffic struct {
 	Delays []sim.Time
 	// Poisson says, by producer, that its sends fall due at random.
 	Poisson []bool
-	// An outage counts if it outlasts Warmup, and has lasted for the SLO by LoadEnd. After the load, no later message could overtake
-	// one that is stuck, so that a working partition would seem to be down.
+	// An outage counts if it outlasts Warmup, and its wait has lasted for the SLO by LoadEnd. After the load, no later message could
+	// overtake one that is stuck, so that a working partition would seem to be down.
 	Warmup, LoadEnd sim.Time
 	// OwnTime is nil for writes.
 	OwnTime OwnTime
@@ -231,10 +229,11 @@ func (f *Figures) findOutages() {
 
 // selectCounted returns the outages that count, and the open ones after those.
 func (f *Figures) selectCounted(list []Outage) (counted, trailing []Outage) {
+	isOfLoad := func(s *Span) bool { return max(s.since, 0)+f.SLO < f.LoadEnd }
 	for _, o := range list {
 		switch {
 		case o.To <= f.Warmup:
-		case o.From+f.SLO < f.LoadEnd:
+		case slices.ContainsFunc(o.Spans, isOfLoad):
 			counted = append(counted, o)
 		case o.IsOpen():
 			trailing = append(trailing, o)
@@ -323,32 +322,6 @@ func (f *Figures) FindHolders(m *Late) (first, last *Span) {
 		}
 	}
 	return nil, nil
-}
-
-// MeasureShares returns, for each of the Outages, the percentage of the load in it that was due where its client was down, or reached no partition.
-func (f *Figures) MeasureShares() []result.Number {
-	if len(f.Outages) == 0 {
-		return nil
-	}
-
-	load, hit := make([]int64, len(f.Outages)), make([]int64, len(f.Outages))
-	for m := range f.Messages {
-		i := sort.Search(len(f.Outages), func(i int) bool { return f.Outages[i].To > m.Due })
-		if i == len(f.Outages) || m.Due < f.Outages[i].From {
-			continue
-		}
-		load[i] += m.Weight
-		isDown := func(n *lane) bool { return len(n.spansWithin(m.Due, m.Due)) > 0 }
-		if reachedNone := m.Part == Anywhere && !m.Served; reachedNone || slices.ContainsFunc(f.lanesOf(m, m.Part), isDown) {
-			hit[i] += m.Weight
-		}
-	}
-
-	shares := make([]result.Number, len(load))
-	for i := range shares {
-		shares[i] = result.Percent(hit[i], max(load[i], 1))
-	}
-	return shares
 }
 
 // ListByLane returns the outages of each client on each partition, and then those of each client as a whole.

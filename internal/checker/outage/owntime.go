@@ -66,7 +66,7 @@ func (n *lane) dropOwnTime(own OwnTime, w wait) (waits []wait) {
 				continue
 			}
 
-			piece := wait{from: s.From, to: s.To}
+			piece := wait{from: s.From, to: s.To, lead: s.From - from}
 			if w.to-s.To <= n.limit {
 				piece.to, piece.last = to, w.last
 			}
