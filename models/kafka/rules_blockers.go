@@ -185,7 +185,7 @@ var (
 		Msg: "%s cannot process the records of one poll() within max.poll.interval.ms, so it is evicted from the group before it commits"})
 	ruleInitialRebalanceDelay = causeRules.Add(blocker.Rule{ID: "initial-rebalance-delay", Kind: blocker.Rebalance, Params: "GROUP",
 		Msg: "group %s was empty, so its first rebalance waits for more members to join"})
-	ruleRebalanceHeartbeat = causeRules.Add(blocker.Rule{ID: "rebalance-heartbeat", Kind: blocker.Rebalance, Params: "GROUP",
+	ruleRebalanceHeartbeat = causeRules.Add(blocker.Rule{ID: "rebalance-heartbeat", Kind: blocker.Rebalance, Traits: blocker.Unowned, Params: "GROUP",
 		Msg: "the rebalance of group %s waits for each member's next heartbeat"})
 	ruleAssignmentHeartbeat = causeRules.Add(blocker.Rule{ID: "assignment-heartbeat", Kind: blocker.Rebalance, Params: "GROUP", Source: "KIP-848",
 		Msg: "the members of group %s learn of their new assignments only with their next heartbeats"})

@@ -192,7 +192,8 @@ func checkFix(t *testing.T, sc *scenarios.Scenario, system string, seeds int) {
 			waiting := slices.DeleteFunc(slices.Clone(side.waits[on]), func(w wait) bool { return w.from < stall.from || w.from > stall.to })
 			isOutage := len(waiting) >= tenMessages && !stall.unconfirmed
 			if printed := readRemaining(reruns[1], reruns[2], name); isOutage {
-				require.LessOrEqual(t, stall.to-stall.from-side.measureOwnTime(on, stall), printed+printed/10+2*limit, "%s with seed %d, despite\n%s", name, o.Seed, reruns[0])
+				length := stall.to - stall.from - side.measureOwnTime(on, stall)
+				require.LessOrEqual(t, length, printed+printed/10+2*limit, "%s with seed %d, despite\n%s", name, o.Seed, reruns[0])
 			}
 		}
 	}

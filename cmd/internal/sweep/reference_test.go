@@ -135,7 +135,7 @@ type delivery struct {
 func readHistory(history []byte, slo, load time.Duration) (*figures, error) {
 	f := &figures{
 		writes: traffic{ofProducers: true, waits: map[lane][]wait{}, limit: map[string]time.Duration{}},
-		reads:  traffic{slo: slo, waits: map[lane][]wait{}, limit: map[string]time.Duration{}, vanished: map[lane][]time.Duration{}, missed: map[lane][]time.Duration{}},
+		reads:  traffic{waits: map[lane][]wait{}, limit: map[string]time.Duration{}, vanished: map[lane][]time.Duration{}, missed: map[lane][]time.Duration{}},
 
 		delivered: map[string]*tally{}, undelivered: map[string]*tally{}, canFinish: map[string]bool{}, duringLoad: map[string]bool{},
 	}
@@ -143,7 +143,7 @@ func readHistory(history []byte, slo, load time.Duration) (*figures, error) {
 		sends: map[int64]*sent{}, groupOf: map[string]string{"audit": "audit"}, subscribed: map[lane]time.Duration{},
 		fresh: map[string]bool{}, unconfirmed: map[string]bool{},
 	}
-	f.reads.joinsLate = map[string]bool{}
+	f.reads.slo, f.reads.joinsLate = slo, map[string]bool{}
 	limitOf, limited := map[string]time.Duration{}, map[string][]string{} // by consumer: its limit, and the keys of those that it is part of
 	var last historyEntry
 	if err := json.Unmarshal(history[bytes.LastIndexByte(bytes.TrimSpace(history), '\n')+1:], &last); err != nil {
@@ -530,13 +530,7 @@ func (t *traffic) listSilences(from, limit time.Duration, counts func(lane) bool
 			continue
 		}
 
-		var newest time.Duration = math.MinInt64 // earlier messages have been overtaken
-		for _, w := range served {
-			if w.to <= before {
-				newest = max(newest, w.order[1])
-			}
-		}
-
+		newest := findNewest(served, before) // earlier messages have been overtaken
 		first, last := after, before
 		for _, w := range bad {
 			from, to := max(w.from, before), min(w.to, after)
@@ -550,6 +544,17 @@ func (t *traffic) listSilences(from, limit time.Duration, counts func(lane) bool
 		}
 	}
 	return waited, silent
+}
+
+// findNewest returns the latest due time among the messages that were served by an instant.
+func findNewest(served []wait, by time.Duration) time.Duration {
+	newest := time.Duration(math.MinInt64)
+	for _, w := range served {
+		if w.to <= by {
+			newest = max(newest, w.order[1])
+		}
+	}
+	return newest
 }
 
 // overtaking returns a function that says when a lane first delivered a message that was acknowledged after an instant;

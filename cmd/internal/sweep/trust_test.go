@@ -204,25 +204,20 @@ func (s *trust) compareOutages(sc *scenarios.Scenario, r *result.Result, f *figu
 			continue
 		}
 
-		var slow time.Duration
-		for _, in := range r.Incidents {
-			if in.Side == side && in.Kind != result.Down {
-				slow = max(slow, duration(in.Length()))
-			}
-		}
+		slow := measureSlowService(r, side)
 		trouble := f.writes.listTrouble()
 		if side == result.ReadSide {
 			trouble = append(trouble, f.reads.listTrouble()...)
 		}
 
+		isOpen := slices.ContainsFunc(impact.ListOutages(r, side), func(o result.Outage) bool { return o.Open })
 		s.downtimes++
 		switch margin := max(limit, time.Duration(sc.SLO), stall/10); {
 		case (outage-stall).Abs() <= margin || (stall <= 2*limit && outage == 0):
 			s.equal++
 		case outage < stall && (slow >= stall-margin || stall <= 2*limit):
-		case outage < stall && side == result.WriteSide && traffic.resumed(on, worst)-worst.from <= outage+margin:
-		case outage < stall && stall-traffic.measureOwnTime(on, worst) <= outage+margin:
-		case outage < stall && worst.to == traffic.end && slices.ContainsFunc(impact.ListOutages(r, side), func(o result.Outage) bool { return o.Open }):
+		case outage < stall && traffic.measureCertain(on, worst) <= outage+margin:
+		case outage < stall && worst.to == traffic.end && isOpen:
 		case outage > stall && outage <= measureLongest(trouble, max(traffic.largestLimit(), time.Duration(sc.SLO)))+margin:
 		default:
 			differences = append(differences, fmt.Sprintf("%s_outage is %s (degraded or lagging %s), and the longest stall in the history %s (%v, from %s)",
@@ -230,6 +225,24 @@ func (s *trust) compareOutages(sc *scenarios.Scenario, r *result.Result, f *figu
 		}
 	}
 	return differences
+}
+
+// measureSlowService returns the longest period of degraded service or lag.
+func measureSlowService(r *result.Result, side result.Side) (longest time.Duration) {
+	for _, in := range r.Incidents {
+		if in.Side == side && in.Kind != result.Down {
+			longest = max(longest, duration(in.Length()))
+		}
+	}
+	return longest
+}
+
+// measureCertain returns how much of a stall is downtime, whatever the history does not show.
+func (t *traffic) measureCertain(l lane, stall wait) time.Duration {
+	if t.ofProducers {
+		return t.resumed(l, stall) - stall.from
+	}
+	return stall.to - stall.from - t.measureOwnTime(l, stall)
 }
 
 // compareStops checks the stops against the history. That of writes has to equal the longest wait in a silence, joined with those that follow

@@ -161,7 +161,7 @@ type cohort struct {
 }
 
 func newCohort(o outage.Outage) *cohort {
-	return &cohort{o, [2]sim.Time{max(o.Spans[0].Worked, o.From-o.Spans[0].LongestBreak), o.From}, [2]sim.Time{o.To, o.Spans[len(o.Spans)-1].WorksAgain}}
+	return &cohort{o, [2]sim.Time{max(o.Spans[0].Worked, o.From-o.Spans[0].UsualBreak), o.From}, [2]sim.Time{o.To, o.Spans[len(o.Spans)-1].WorksAgain}}
 }
 
 // findCohort returns the cohort to which the outage of one lane belongs, or nil. That of a whole client adds nothing to one that covers it.
@@ -203,7 +203,7 @@ func (t *teller) describeOutage(in *incident, o *outage.Outage) {
 	}
 
 	showsEnd := func(s *outage.Span) bool {
-		return s.Part != outage.Anywhere && o.To <= s.WorksAgain && s.WorksAgain <= o.To+s.LongestBreak
+		return s.Part != outage.Anywhere && o.To <= s.WorksAgain && s.WorksAgain <= o.To+s.UsualBreak
 	}
 	if t.side == result.WriteSide && !in.Open && o.Unseen > 0 && !slices.ContainsFunc(o.Spans, showsEnd) { // only a final send may have succeeded since
 		next := t.run.Duration

@@ -55,7 +55,7 @@ func (o *ownTime) findBlocked(k reading) timeSet {
 }
 
 // findConsumer returns the consumer for which a message waited, and until when it may have waited for other holders of its partition.
-// A queue has no single holder, so its messages may have been with the consumer ever since that was started.
+// A queue has no single holder, so a message that was not requeued may have been with the consumer ever since that started.
 func (o *ownTime) findConsumer(m *outage.Message, from, to sim.Time) (consumer int, heldUntil sim.Time) {
 	if o.work == nil {
 		o.listWork()
@@ -69,7 +69,7 @@ func (o *ownTime) findConsumer(m *outage.Message, from, to sim.Time) (consumer i
 		return slices.MaxFunc(o.index.Members(int(m.Client)), byWork), to
 	}
 
-	if isLog := m.ServedBy != workload.NoPart && o.readers[m.Client].offsets[m.ServedBy]; isLog {
+	if isLog := m.ServedBy != workload.NoPart && o.readers[m.Client].offsets[m.ServedBy]; isLog || m.WasRequeued {
 		return int(m.Consumer), to
 	}
 	return int(m.Consumer), o.h.Consumers[m.Consumer].FindStart(m.End)

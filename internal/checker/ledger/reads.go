@@ -34,11 +34,12 @@ type reader struct {
 	live  []bool     // by stream: it reads that during the load
 	parts []uint32   // of the streams that it reads
 
-	unserved []outage.Message    // what it awaited in vain
-	inHand   map[sim.MsgID]int32 // the consumers of those that were still being processed when the run ended
-	failed   map[sim.MsgID]int   // how often the application failed to process a message
-	retries  int                 // see workload.ConsumerInfo.Retries
-	newest   map[uint32]sim.Time // by partition: the latest acknowledgement among the messages that it received
+	unserved []outage.Message       // what it awaited in vain
+	inHand   map[sim.MsgID]int32    // the consumers of those that were still being processed when the run ended
+	failed   map[sim.MsgID]int      // how often the application failed to process a message
+	gaveUp   map[sim.MsgID]sim.Time // when it did so for the last time
+	retries  int                    // see workload.ConsumerInfo.Retries
+	newest   map[uint32]sim.Time    // by partition: the latest acknowledgement among the messages that it received
 }
 
 // evidence is what all subscribers' accounts need to know about undelivered and repeated messages.
@@ -68,6 +69,7 @@ func (l *Ledger) accountReads() {
 		l.readers = append(l.readers, r)
 		for _, d := range failures[g] {
 			r.failed[d.ID]++
+			r.gaveUp[d.ID] = d.At
 		}
 		producers := l.index.Writers(l.index.Streams(g)...)
 		for _, id := range l.index.Acked(producers) {
@@ -109,7 +111,7 @@ func (l *Ledger) newReader(group int, e *evidence) *reader {
 	r := &reader{
 		Ledger: l, evidence: e, group: group, out: &l.outcomes.Reads[group], until: l.run.Ended, parts: l.index.PartsOf(streams...),
 		start: slices.Repeat([]sim.Time{workload.Never}, len(l.h.Producers)), reads: make([]bool, len(l.h.Streams)), live: make([]bool, len(l.h.Streams)),
-		inHand: map[sim.MsgID]int32{}, failed: map[sim.MsgID]int{},
+		inHand: map[sim.MsgID]int32{}, failed: map[sim.MsgID]int{}, gaveUp: map[sim.MsgID]sim.Time{},
 	}
 	r.out.Subscriber = info.Name
 	if info.Until > 0 {
@@ -246,8 +248,14 @@ func (r *reader) accountGone(id sim.MsgID, s *workload.Send, f *Finding) {
 	}
 }
 
-// addMissed notes that a stored message expired, or was skipped or lost. It had been waiting only if its partition could not be read.
+// addMissed notes that a stored message expired, or was skipped or lost. Unless the application gave it up, it had been
+// waiting only if its partition could not be read.
 func (r *reader) addMissed(id sim.MsgID, s *workload.Send) {
+	if at, ok := r.gaveUp[id]; ok {
+		r.addUnserved(id, s, at, true)
+		return
+	}
+
 	at := r.h.Deliverable(id)
 	r.addUnserved(id, s, at, r.isUnreachable(s, at, at+r.run.SLO))
 }

@@ -156,6 +156,7 @@ func (r *reader) describeDelivery(m *outage.Message, d *workload.Delivery) bool 
 		*m = outage.Message{ID: d.ID, Due: s.Due, Since: d.At, Sent: d.At, End: d.At, Client: int32(r.group), Part: d.Part, ServedBy: d.Part}
 	}
 	m.Served, m.Consumer = true, int32(d.Consumer)
+	m.WasRequeued = d.Flags&workload.Redelivered != 0
 	if d.Part != workload.NoPart { // else it came from a retry topic, or from a queue that the scenario does not declare
 		m.ServedBy = d.Part
 	}

@@ -2,7 +2,6 @@ package outage
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"sort"
 
@@ -14,7 +13,7 @@ import (
 const distantPast sim.Time = -1 << 61
 
 // lane is the traffic of one client on one partition, of one client, or of everybody.
-// Call serve in order of time, then close, then wait in any order, and then findSpans.
+// Call serve in order of time, then close, then wait in any order, and then listWaits and findSpans.
 type lane struct {
 	client int32
 	part   uint32
@@ -28,6 +27,7 @@ type lane struct {
 	// The waits of late messages are divided at the instant from which a consumer could have had them.
 	unstored  []wait
 	stored    map[receiver][]wait
+	receivers []receiver      // the keys of stored, in a fixed order
 	producers map[uint32]bool // of the late messages
 	spans     []*Span
 }
@@ -36,10 +36,7 @@ type lane struct {
 type receiver struct {
 	client, consumer int32
 	part             uint32
-}
-
-func (a receiver) compare(b receiver) int {
-	return cmp.Or(cmp.Compare(a.client, b.client), cmp.Compare(a.consumer, b.consumer), cmp.Compare(a.part, b.part))
+	wasRequeued      bool
 }
 
 func newLane(client int32, part uint32, limit sim.Time) lane {
@@ -67,8 +64,8 @@ type Span struct {
 	From, To sim.Time
 	// The lane had its last success before it at Worked, and its next one at WorksAgain.
 	Worked, WorksAgain sim.Time
-	// LongestBreak is how far apart two messages of the lane can be while its client keeps using it.
-	LongestBreak sim.Time
+	// UsualBreak is how far apart two messages of the lane usually are at most.
+	UsualBreak sim.Time
 	// Ending is the success that ended it; nil if its messages were given up or went elsewhere.
 	Ending *Message
 	// HasFailed says that its last message was not served anywhere.
@@ -130,7 +127,10 @@ func (n *lane) wait(m *Message) {
 	if stored > w.from {
 		n.unstored = append(n.unstored, wait{from: w.from, to: stored})
 	}
-	k := receiver{m.Client, m.Consumer, m.ServedBy}
+	k := receiver{m.Client, m.Consumer, m.ServedBy, m.WasRequeued}
+	if n.stored[k] == nil {
+		n.receivers = append(n.receivers, k)
+	}
 	n.stored[k] = append(n.stored[k], wait{from: stored, to: w.to, last: m})
 }
 
@@ -153,7 +153,7 @@ func unite(waits []wait) (united []wait) {
 func (n *lane) listWaits(own OwnTime, longestBreak sim.Time) []wait {
 	counted := unite(n.unstored)
 	all := slices.Clone(counted)
-	for _, k := range slices.SortedFunc(maps.Keys(n.stored), receiver.compare) { //mqsim:unordered they are sorted
+	for _, k := range n.receivers {
 		for _, w := range unite(n.stored[k]) {
 			all = append(all, w)
 			counted = append(counted, n.dropOwnTime(own, w)...)
@@ -167,12 +167,13 @@ func (n *lane) listWaits(own OwnTime, longestBreak sim.Time) []wait {
 			counted = append(counted, wait{from: from, to: to})
 		}
 	}
+	n.unstored, n.stored = nil, nil
 	return unite(counted)
 }
 
 // findSpans keeps the parts of the waits that lie in one silence and are longer than the limit.
-func (n *lane) findSpans(own OwnTime, longestBreak sim.Time) {
-	for _, w := range n.listWaits(own, longestBreak) {
+func (n *lane) findSpans(waits []wait, usualBreak sim.Time) {
+	for _, w := range waits {
 		for i := n.findSilence(w.from); i < len(n.silences) && n.silences[i].from <= w.to; i++ {
 			s := &n.silences[i]
 			from, to := max(s.from, w.from), min(s.to, w.to)
@@ -180,7 +181,7 @@ func (n *lane) findSpans(own OwnTime, longestBreak sim.Time) {
 				continue
 			}
 
-			span := &Span{Client: n.client, Part: n.part, From: from, To: s.to, Worked: s.from, WorksAgain: s.to, LongestBreak: longestBreak, Ending: s.ending}
+			span := &Span{Client: n.client, Part: n.part, From: from, To: s.to, Worked: s.from, WorksAgain: s.to, UsualBreak: usualBreak, Ending: s.ending}
 			span.since = max(s.from, w.from-w.lead)
 			if s.to-n.limit > to { // no success follows closely
 				span.To, span.Ending = to, nil
@@ -190,7 +191,6 @@ func (n *lane) findSpans(own OwnTime, longestBreak sim.Time) {
 			n.spans = append(n.spans, span)
 		}
 	}
-	n.unstored, n.stored = nil, nil
 }
 
 // measureSilenceAfter returns the time from an instant to the next success; 0 if that is within the limit.

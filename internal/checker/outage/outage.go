@@ -36,6 +36,8 @@ type Message struct {
 	// Part is the partition of its first attempt, and ServedBy that of its success.
 	Part, ServedBy uint32
 	Served         bool
+	// WasRequeued says that another consumer may have had it before.
+	WasRequeued bool
 	// Resumed says of one that was not served that its client is known to have worked again at End.
 	Resumed bool
 	// IsWaiting says of one that was not served that End is only the end of the run.
@@ -68,6 +70,8 @@ type Late struct {
 	Overtaken bool
 	// IsExcused says that it was in time without own time.
 	IsExcused bool
+
+	own sim.Time
 }
 
 // Outage is a period in which some lane was down.
@@ -118,25 +122,30 @@ func Measure(t Traffic, count func(m *Message, isInTime bool)) *Figures {
 	f := &Figures{Traffic: t, clients: make([]client, len(t.Delays))}
 	f.everybody = newLane(Nobody, Anywhere, t.SLO+slices.Max(append(slices.Clone(t.Delays), 0)))
 	for m := range t.Messages {
-		isInTime := f.add(m)
-		if count != nil {
-			count(m, isInTime)
+		isLate := f.add(m)
+		if !isLate && count != nil {
+			count(m, true)
 		}
 	}
 
 	if len(f.Late) > 0 {
 		f.findOutages()
 	}
+	for i := 0; count != nil && i < len(f.Late); i++ {
+		m := &f.Late[i]
+		count(&m.Message, m.IsExcused || f.isOnlyBehind(m))
+	}
 	return f
 }
 
 // add enters a message in its lanes, and keeps it if it is late, whether by own time or not.
-func (f *Figures) add(m *Message) (isInTime bool) {
+func (f *Figures) add(m *Message) (isLate bool) {
 	lanes, limit := f.lanesOf(m, m.Part), f.Limit(m.Client)
-	isInTime = m.Served && m.End-m.Since <= limit
-	if !isInTime {
-		isInTime = f.isExcused(m)
-		f.Late = append(f.Late, Late{Message: *m, Overtaken: lanes[len(lanes)-1].newest > m.Due+limit, IsExcused: isInTime})
+	isLate = !m.Served || m.End-m.Since > limit
+	if isLate {
+		own := f.measureOwnTime(m)
+		isExcused := own > 0 && m.End-m.Since-own <= limit
+		f.Late = append(f.Late, Late{Message: *m, Overtaken: lanes[len(lanes)-1].newest > m.Due+limit, IsExcused: isExcused, own: own})
 	}
 	if m.Weight > 0 {
 		for _, n := range lanes {
@@ -152,7 +161,7 @@ func (f *Figures) add(m *Message) (isInTime bool) {
 			n.serve(m)
 		}
 	}
-	return isInTime
+	return isLate
 }
 
 // laneOf returns the lane of a client on a partition, or on all of them.
@@ -207,7 +216,8 @@ func (f *Figures) findOutages() {
 
 	var spans []*Span
 	for _, n := range all {
-		n.findSpans(f.OwnTime, f.findLongestBreak(n))
+		usual, longest := f.findBreaks(n)
+		n.findSpans(n.listWaits(f.OwnTime, longest), usual)
 		for _, s := range n.spans {
 			s.Unseen = f.measureUnseen(s)
 		}
@@ -242,29 +252,29 @@ func (f *Figures) selectCounted(list []Outage) (counted, trailing []Outage) {
 	return counted, trailing
 }
 
-// These are the longest breaks of a producer that keeps using a lane, as multiples of its average one.
+// These are the longest breaks in the traffic of a lane, as multiples of the average one.
 const (
-	evenBreak   = 2
-	randomBreak = 10 // one in 22,000 is longer
+	evenBreak   = 2  // for each producer, since several can send in step
+	randomBreak = 10 // for all with Poisson arrivals together; one in 22,000 is longer
 )
 
-// findLongestBreak returns how far apart two failures can be and still show that a lane was down between them. After a longer break,
-// its client has paused or has avoided the partition. Several producers can send in step, so each counts for itself.
-func (f *Figures) findLongestBreak(n *lane) sim.Time {
+// findBreaks returns how far apart the messages of a lane usually are at most, and how far they can be by chance. After a longer break,
+// its client has paused or has avoided the partition, so two failures do not show that it was down between them.
+func (f *Figures) findBreaks(n *lane) (usual, longest sim.Time) {
 	load, partitions := n.load, 1
 	if n.part != Anywhere {
 		c := &f.clients[n.client]
 		load, partitions = c.anywhere.load, len(c.byPart)
 	}
+	average := f.LoadEnd / sim.Time(max(load, 1)) * sim.Time(partitions)
+	usual = max(n.limit, evenBreak*sim.Time(len(n.producers))*average)
 
-	intervals := 0
-	for p := range n.producers { //mqsim:unordered a sum
-		intervals += evenBreak
+	for p := range n.producers { //mqsim:unordered any will do
 		if int(p) < len(f.Poisson) && f.Poisson[p] {
-			intervals += randomBreak - evenBreak
+			return usual, max(usual, randomBreak*average)
 		}
 	}
-	return max(n.limit, sim.Time(intervals)*f.LoadEnd/sim.Time(max(load, 1))*sim.Time(partitions))
+	return usual, usual
 }
 
 // measureUnseen returns for how long after a span nothing shows that its client worked again.
@@ -277,7 +287,7 @@ func (f *Figures) measureUnseen(s *Span) sim.Time {
 	switch {
 	case s.Ending != nil || s.hasResumed:
 		return 0
-	case s.IsLast() && s.To+s.LongestBreak >= n.newest: // its client has not given the partition up, but had no later messages
+	case s.IsLast() && s.To+s.UsualBreak >= n.newest: // its client has not given the partition up, but had no later messages
 		return workload.Never
 	}
 	return n.measureSilenceAfter(s.To)
@@ -313,10 +323,11 @@ func extend(t, length sim.Time) sim.Time {
 // FindHolders returns the first and the last span in which a message waited on its partition, or else for all of its client's traffic.
 // Both are nil if it waited in none.
 func (f *Figures) FindHolders(m *Late) (first, last *Span) {
-	if m.IsExcused {
-		return nil, nil
+	lanes := f.lanesOf(&m.Message, m.Part)[1:]
+	if m.IsExcused { // the rest of its client's traffic has not held it up
+		lanes = lanes[len(lanes)-1:]
 	}
-	for _, n := range slices.Backward(f.lanesOf(&m.Message, m.Part)[1:]) {
+	for _, n := range slices.Backward(lanes) {
 		if within := n.spansWithin(m.Since, m.End); len(within) > 0 {
 			return within[0], within[len(within)-1]
 		}

@@ -19,14 +19,31 @@ type OwnTime interface {
 // fetches. One that rests more has run out of messages, so its work does not explain why others wait.
 const workPerRest = 7
 
-// isExcused reports whether a message was late only by the own time of its subscriber.
-func (t *Traffic) isExcused(m *Message) bool {
+// measureOwnTime returns the own time that can excuse a late message. Nothing excuses one that was given up.
+func (t *Traffic) measureOwnTime(m *Message) sim.Time {
 	stored := max(m.Since, m.Stored)
-	if t.OwnTime == nil || stored >= m.End || (!m.Served && !m.IsWaiting) {
+	isGivenUp := !m.Served && !m.IsWaiting
+	if t.OwnTime == nil || stored >= m.End || isGivenUp {
+		return 0
+	}
+	return t.OwnTime.Measure(m, stored, m.End)
+}
+
+// isOnlyBehind reports whether a late message has waited for a fully busy subscriber, whose short rests add up, and in no outage.
+func (f *Figures) isOnlyBehind(m *Late) bool {
+	limit := f.Limit(m.Client)
+	if m.own == 0 || m.End-m.Since-m.own > limit+m.own/workPerRest {
 		return false
 	}
-	own := t.OwnTime.Measure(m, stored, m.End)
-	return own > 0 && m.End-m.Since-own <= t.Limit(m.Client)
+
+	var down sim.Time
+	for _, s := range f.laneOf(m.Client, m.Part).spansWithin(m.Since, m.End) {
+		down += min(s.To, m.End) - max(s.From, m.Since)
+		if down > limit {
+			return false
+		}
+	}
+	return true
 }
 
 // stall is a period in which a subscriber was not fully busy, and how long it rested in it.

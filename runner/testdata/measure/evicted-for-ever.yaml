@@ -1,6 +1,6 @@
 # The consumer is evicted before each commit. It gets through its last new messages after the load, and then only repeats them.
 name: evicted-for-ever
-duration: 10s
+duration: 45s
 drain: {limit: 90s}
 streams:
   - name: orders
