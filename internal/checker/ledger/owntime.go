@@ -26,7 +26,8 @@ type ownTime struct {
 func (o *ownTime) Measure(m *outage.Message, from, to sim.Time) sim.Time {
 	k := reading{int(m.Client), m.ServedBy}
 	consumer, heldUntil := o.findConsumer(m, from, to)
-	work := max(o.work[consumer].measure(from, to), o.findHeld(k).measure(from, min(to, heldUntil)))
+	heldUntil = max(from, min(to, heldUntil))
+	work := max(o.work[consumer].measure(from, heldUntil), o.findHeld(k).measure(from, heldUntil)) + o.work[consumer].measure(heldUntil, to)
 	return min(work, to-from-o.findBlocked(k).measure(from, to))
 }
 

@@ -32,7 +32,8 @@ func (t *Traffic) measureOwnTime(m *Message) sim.Time {
 // isOnlyBehind reports whether a late message has waited for a fully busy subscriber, whose short rests add up, and in no outage.
 func (f *Figures) isOnlyBehind(m *Late) bool {
 	limit := f.Limit(m.Client)
-	if m.own == 0 || m.End-m.Since-m.own > limit+m.own/workPerRest {
+	isStoredLate := m.Stored-m.Since > limit
+	if m.own == 0 || isStoredLate || m.End-m.Since-m.own > limit+m.own/workPerRest {
 		return false
 	}
 
