@@ -6,7 +6,6 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/outage"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/models/workload"
@@ -78,24 +77,23 @@ func (l *Ledger) listIncidents(side result.Side, f, whole *outage.Figures) (list
 	t := &teller{Ledger: l, Figures: f, whole: whole, side: side}
 	incidentOf := t.addDowntime()
 
-	var slow []outage.Late
+	slow := make([]slowMessage, 0, len(f.Late))
 	for _, m := range f.Late {
-		first, last := f.FindHolders(&m)
+		first, last := f.FindHolders(m)
 		if in := incidentOf[first]; in != nil {
-			t.count(in, &m)
+			t.count(in, m)
 		}
 		if in := incidentOf[last]; in != nil && in != incidentOf[first] {
-			t.count(in, &m)
+			t.count(in, m)
 		}
 
-		m.Sent = m.Since
+		from := m.Since
 		if last != nil {
-			m.Sent = last.To
+			from = last.To
 		}
-		m.Overtaken = m.Overtaken || t.isRetried(&m)
 		hasFailed := last == nil && !m.Served && side == result.WriteSide
-		if hasFailed || m.End-m.Sent > f.Limit(m.Client)+t.measureProcessing(&m) {
-			slow = append(slow, m)
+		if hasFailed || m.End-from > f.Limit(m.Client)+t.measureProcessing(m) {
+			slow = append(slow, slowMessage{Late: m, from: from, isOvertaken: m.Overtaken || t.isRetried(m)})
 		}
 	}
 	t.addSlowService(slow)
@@ -243,85 +241,6 @@ func (t *teller) isRepaired(s *outage.Span) bool {
 		})
 	}
 	return isUnreachable(s.To) && !isUnreachable(t.run.Ended)
-}
-
-// addSlowService adds the periods in which messages were late although their lane was not down. Each of them is so from Sent on.
-func (t *teller) addSlowService(slow []outage.Late) {
-	slices.SortStableFunc(slow, func(a, b outage.Late) int {
-		return cmp.Or(cmp.Compare(t.partyOf(a.Client), t.partyOf(b.Client)), cmp.Compare(a.Sent, b.Sent))
-	})
-	until := func(m *outage.Late) sim.Time {
-		if last, isFailing := t.findLastFailure(m); isFailing { // nothing shows that writes worked in between
-			return last
-		}
-		if m.Overtaken && !m.Served { // its wait says nothing about the service since
-			return min(m.End, m.Sent+t.SLO)
-		}
-		return m.End
-	}
-
-	for len(slow) > 0 {
-		first := &slow[0]
-		party, limit := t.partyOf(first.Client), t.Limit(first.Client)
-		n, to := 1, until(first)
-		for ; n < len(slow) && t.partyOf(slow[n].Client) == party && slow[n].Sent-to <= limit; n++ {
-			to = max(to, until(&slow[n]))
-		}
-		isOfLoad := to > t.run.Warmup && first.Sent < t.LoadEnd
-		isLong := to-first.Sent > 2*limit // any one late message takes longer than the limit
-		if isOfLoad && (isLong || t.endsFailing(slow[:n])) {
-			t.addSlowPeriod(slow[:n], to)
-		}
-		slow = slow[n:]
-	}
-}
-
-// isRetried reports whether a message has waited in a retry topic, where later ones pass it.
-func (t *teller) isRetried(m *outage.Late) bool {
-	return t.side == result.ReadSide && t.readers[m.Client].retries > 0 && t.readers[m.Client].failed[m.ID] > 0
-}
-
-func (t *teller) measureProcessing(m *outage.Late) sim.Time {
-	if m.Consumer == outage.Nobody {
-		return 0
-	}
-	return t.h.Consumers[m.Consumer].Process
-}
-
-// addSlowPeriod adds an incident for some messages. It is lag if they were mostly read in order. Retries do not wait in that backlog,
-// and have a cause of their own.
-func (t *teller) addSlowPeriod(slow []outage.Late, to sim.Time) {
-	overtaken := sliceutil.Filter(slow, func(m outage.Late) bool { return m.Overtaken })
-	isLag := t.side == result.ReadSide && 2*len(overtaken) <= len(slow)
-	isRetry := func(m outage.Late) bool { return m.Overtaken && t.readers[m.Client].failed[m.ID] > 0 }
-	if isLag && slices.ContainsFunc(overtaken, isRetry) {
-		t.addSlowService(slices.DeleteFunc(slices.Clone(slow), isRetry))
-		t.addSlowService(sliceutil.Filter(overtaken, isRetry))
-		return
-	}
-
-	isBehind := map[uint32]bool{} // at the end of the run
-	for _, m := range slow {
-		isBehind[m.Part] = isBehind[m.Part] || (isLag && !m.Served && m.End >= t.readers[m.Client].until)
-	}
-	behind := sliceutil.Filter(slow, func(m outage.Late) bool { return isBehind[m.Part] })
-	if len(behind) > 0 && len(behind) < len(slow) { // the other partitions have caught up
-		t.addSlowService(behind)
-		t.addSlowService(sliceutil.Filter(slow, func(m outage.Late) bool { return !isBehind[m.Part] }))
-		return
-	}
-
-	in := t.newIncident(result.Degraded, t.partyOf(slow[0].Client), max(0, slow[0].Sent), to)
-	for i := range slow {
-		t.count(in, &slow[i])
-	}
-	in.Open = t.endsFailing(slow)
-	if t.side == result.ReadSide {
-		in.Open = to >= t.readers[in.party].until && slices.ContainsFunc(slow, func(m outage.Late) bool { return !m.Served })
-	}
-	if isLag {
-		in.Kind = result.Lagging
-	}
 }
 
 // count adds a message to an incident.

@@ -68,9 +68,9 @@ func (t *teller) findLastFailure(m *outage.Late) (at sim.Time, ok bool) {
 }
 
 // endsFailing reports whether some messages show that writes have not recovered, although they may be too few for an outage.
-func (t *teller) endsFailing(list []outage.Late) bool {
-	return slices.ContainsFunc(list, func(m outage.Late) bool {
-		_, ok := t.findLastFailure(&m)
+func (t *teller) endsFailing(list []slowMessage) bool {
+	return slices.ContainsFunc(list, func(m slowMessage) bool {
+		_, ok := t.findLastFailure(m.Late)
 		return ok
 	})
 }

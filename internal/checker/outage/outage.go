@@ -103,8 +103,9 @@ type Figures struct {
 	// Trailing are the outages that began too late to count, and that no success ended. Stops have none, since everybody
 	// seems to be down when only the clients that are down have anything left to do.
 	Trailing []Outage
-	Late     []Late
+	Late     []*Late
 
+	spare     []Late // they are allocated in blocks, since a long backlog makes nearly every message late
 	everybody lane
 	clients   []client
 	lanes     []*lane
@@ -132,7 +133,7 @@ func Measure(t Traffic, count func(m *Message, isInTime bool)) *Figures {
 		f.findOutages()
 	}
 	for i := 0; count != nil && i < len(f.Late); i++ {
-		m := &f.Late[i]
+		m := f.Late[i]
 		count(&m.Message, m.IsExcused || f.isOnlyBehind(m))
 	}
 	return f
@@ -145,7 +146,7 @@ func (f *Figures) add(m *Message) (isLate bool) {
 	if isLate {
 		own := f.measureOwnTime(m)
 		isExcused := own > 0 && m.End-m.Since-own <= limit
-		f.Late = append(f.Late, Late{Message: *m, Overtaken: lanes[len(lanes)-1].newest > m.Due+limit, IsExcused: isExcused, own: own})
+		*f.addLate() = Late{Message: *m, Overtaken: lanes[len(lanes)-1].newest > m.Due+limit, IsExcused: isExcused, own: own}
 	}
 	if m.Weight > 0 {
 		for _, n := range lanes {
@@ -162,6 +163,16 @@ func (f *Figures) add(m *Message) (isLate bool) {
 		}
 	}
 	return isLate
+}
+
+func (f *Figures) addLate() *Late {
+	const block = 256
+	if len(f.spare) == 0 {
+		f.spare = make([]Late, block)
+	}
+	m := &f.spare[0]
+	f.spare, f.Late = f.spare[1:], append(f.Late, m)
+	return m
 }
 
 // laneOf returns the lane of a client on a partition, or on all of them.
@@ -204,13 +215,12 @@ func (f *Figures) findOutages() {
 	for _, n := range all {
 		n.close()
 	}
-	for i := range f.Late {
-		m := &f.Late[i].Message
-		if f.Late[i].IsExcused {
+	for _, m := range f.Late {
+		if m.IsExcused {
 			continue
 		}
-		for _, n := range f.lanesOf(m, m.Part) {
-			n.wait(m)
+		for _, n := range f.lanesOf(&m.Message, m.Part) {
+			n.wait(&m.Message)
 		}
 	}
 
