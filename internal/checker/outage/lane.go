@@ -120,31 +120,42 @@ func (n *lane) wait(m *Message) {
 	w.to = min(w.to, rest[end-1].to)
 	stored := max(w.from, m.Stored)
 	if stored >= w.to {
-		n.unstored = append(n.unstored, w)
+		n.unstored = appendWait(n.unstored, w)
 		return
 	}
 
 	if stored > w.from {
-		n.unstored = append(n.unstored, wait{from: w.from, to: stored})
+		n.unstored = appendWait(n.unstored, wait{from: w.from, to: stored})
 	}
 	k := receiver{m.Client, m.Consumer, m.ServedBy, m.WasRequeued}
 	if n.stored[k] == nil {
 		n.receivers = append(n.receivers, k)
 	}
-	n.stored[k] = append(n.stored[k], wait{from: stored, to: w.to, last: m})
+	n.stored[k] = appendWait(n.stored[k], wait{from: stored, to: w.to, last: m})
 }
 
-// unite joins the waits that touch.
+// appendWait adds a wait to a list, or joins it with the last one if they touch. Most do, which keeps the lists short.
+func appendWait(list []wait, w wait) []wait {
+	if len(list) == 0 {
+		return append(list, w)
+	}
+	last := &list[len(list)-1]
+	if w.from > last.to || w.to < last.from {
+		return append(list, w)
+	}
+
+	last.from = min(last.from, w.from)
+	if w.to > last.to || (w.to == last.to && last.last == nil) {
+		last.to, last.last = w.to, w.last
+	}
+	return list
+}
+
+// unite joins all waits that touch.
 func unite(waits []wait) (united []wait) {
 	slices.SortFunc(waits, func(a, b wait) int { return cmp.Compare(a.from, b.from) })
 	for _, w := range waits {
-		last := len(united) - 1
-		switch {
-		case last < 0 || w.from > united[last].to:
-			united = append(united, w)
-		case w.to > united[last].to || (w.to == united[last].to && united[last].last == nil):
-			united[last].to, united[last].last = w.to, w.last
-		}
+		united = appendWait(united, w)
 	}
 	return united
 }
