@@ -104,6 +104,12 @@ func (o *ownTime) findProcessTime(consumer int, at sim.Time) sim.Time {
 	return 0
 }
 
+// isUnhindered reports whether no failure has prolonged the time in which a group joined. Otherwise, nothing tells which part was its own.
+func (o *ownTime) isUnhindered(k reading, from, to sim.Time) bool {
+	a := o.findAccess(k)
+	return a.unreachable.measure(from, to)+a.slowed.measure(from, to) <= o.run.SLO
+}
+
 // listWork reads the work of each consumer from the history. Work that brings its subscriber no further, such as that
 // on duplicates or on a message that always fails, does not count.
 func (o *ownTime) listWork() {
@@ -125,10 +131,10 @@ func (o *ownTime) listWork() {
 	for _, d := range o.h.Deliveries {
 		c := &o.h.Consumers[d.Consumer]
 		k := reading{c.Group, d.Part}
-		if !hasBegun[c.Group] && c.Start > 0 && o.h.External == nil { // the others have joined before the load
-			joining := o.findAccess(k).slowed.listOutside(c.Start, d.At)
+		joinsLate := c.Start > 0 && o.h.External == nil // the others have joined before the load
+		if !hasBegun[c.Group] && joinsLate && o.isUnhindered(k, c.Start, d.At) {
 			for _, member := range o.index.Members(c.Group) {
-				all[member] = append(all[member], joining...)
+				all[member] = append(all[member], workload.Period{From: c.Start, To: d.At})
 			}
 		}
 		hasBegun[c.Group] = true

@@ -61,7 +61,8 @@ func listStalls(rests []workload.Period, limit sim.Time) (list []stall) {
 		level -= r.From - previous
 		if len(list) == 0 || level < 0 {
 			list = append(list, stall{Period: r})
-			level, peak, rested = 0, 0, 0
+			level, peak = 0, 0
+			rested = 0
 		}
 
 		previous = r.To
