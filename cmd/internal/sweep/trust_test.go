@@ -183,7 +183,8 @@ func compareAvailability(sc *scenarios.Scenario, r *result.Result, f *figures) (
 	}
 
 	_, _, isScheduled := scheduled(sc)
-	got, least, most := r.Metrics["write_availability"], result.Percent(inTime-unconfirmed, due), result.Percent(inTime, due)
+	got := r.Metrics["write_availability"]
+	least, most := result.Percent(inTime-unconfirmed, due), result.Percent(inTime, due)
 	if isScheduled && (got < least || got > most) {
 		differences = append(differences, fmt.Sprintf("write_availability is %s, and %s to %s in the history", got, least, most))
 	}

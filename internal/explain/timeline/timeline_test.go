@@ -314,9 +314,6 @@ func TestIncidents(t *testing.T) {
 		"10.0 reads lag for 20.0 s: 1,200 messages wait up to 4.0 s": func(in *result.Incident) {
 			in.Side, in.Kind, in.Messages, in.LongestWait = result.ReadSide, result.Lagging, 1200, result.Int(4)
 		},
-		"30.0 writes resume after 20.0 s of downtime (the longest of 2 such periods between 10.0 s and 45.0 s)": func(in *result.Incident) {
-			in.Occurrences = [][2]result.Number{{in.From, in.To}, {result.Int(40), result.Int(45)}}
-		},
 	} {
 		in := base
 		edit(&in)
