@@ -91,6 +91,9 @@ func (l *Ledger) listIncidents(side result.Side, f, whole *outage.Figures) (list
 		if last != nil {
 			from = last.To
 		}
+		if t.isGivenUp(m) { // it is told as skipped, and says nothing about the order in which the others were read
+			continue
+		}
 		hasFailed := last == nil && !m.Served && side == result.WriteSide
 		if hasFailed || m.End-from > f.Limit(m.Client)+t.measureProcessing(m) {
 			slow = append(slow, slowMessage{Late: m, from: from, isOvertaken: m.Overtaken || t.isRetried(m)})

@@ -50,6 +50,12 @@ func (t *teller) addSlowService(slow []slowMessage) {
 	}
 }
 
+// isGivenUp reports whether a subscriber has failed on a message, and no longer awaits it.
+func (t *teller) isGivenUp(m *outage.Late) bool {
+	isOver := t.side == result.ReadSide && !m.Served && !m.IsWaiting
+	return isOver && t.readers[m.Client].failed[m.ID] > 0
+}
+
 // isRetried reports whether a message has waited in a retry topic, where later ones pass it.
 func (t *teller) isRetried(m *outage.Late) bool {
 	return t.side == result.ReadSide && t.readers[m.Client].retries > 0 && t.readers[m.Client].failed[m.ID] > 0
