@@ -72,6 +72,8 @@ type traffic struct {
 	// unacknowledged are the waits for the messages that were delivered although their send failed.
 	unacknowledged []wait
 	end            time.Duration // of the run
+	// workUnseen are the groups that spend time on failed attempts, which the history does not show.
+	workUnseen []string
 	// joinsLate has the groups that subscribed only after the load had begun.
 	joinsLate map[string]bool
 	// deliveries are the times of all deliveries, also those of a message that a group already had.
@@ -477,6 +479,9 @@ func (t *traffic) longestStall(warmup, until time.Duration) (longest wait, on la
 func (t *traffic) measureOwnTime(l lane, w wait) time.Duration {
 	if t.ofProducers {
 		return 0
+	}
+	if slices.Contains(t.workUnseen, l.owner) {
+		return w.to - w.from
 	}
 
 	process := t.limitOf(l) - t.slo

@@ -141,6 +141,13 @@ func duration(n result.Number) time.Duration {
 func (s *trust) compare(t *testing.T, sc *scenarios.Scenario, r *result.Result, history []byte) (differences []string) {
 	f, err := readHistory(history, time.Duration(sc.SLO), time.Duration(sc.Duration))
 	require.NoError(t, err)
+	for _, stream := range sc.Systems[0].Streams {
+		for _, g := range stream.Consumers {
+			if g.FailPPM > 0 && g.Process > 0 {
+				f.reads.workUnseen = append(f.reads.workUnseen, g.Group)
+			}
+		}
+	}
 	differences = falseStatements(r)
 	if want, slack, known := scheduled(sc); known && max(r.Ledger.Writes.Due-want, want-r.Ledger.Writes.Due) > slack {
 		differences = append(differences, fmt.Sprintf("%d messages were due, and %d by the scenario's rates", r.Ledger.Writes.Due, want))
