@@ -2,7 +2,7 @@
 name: quorum-ack
 title: copies that are wanted, with fewer replicas than that
 seed: 1
-duration: 70s
+duration: 80s
 workload: {topics: 1, partitionsPerTopic: 2, messageSize: 1KiB, producersPerTopic: 2, producerRate: 50, consumersPerTopic: 1}
 systems:
   fixed: {model: rocketmq, version: "5.3", mode: acting-master, slaves: 2, broker: {brokerRole: SYNC_MASTER, inSyncReplicas: 3}}
@@ -14,7 +14,7 @@ faults:
 expect:
   all: [lost == 0]
   fixed:
-    - {check: writes_stopped in 15s..31s, because: "two replicas for three copies: refused until the slave is back, connected and has reported"}
+    - {check: writes_stopped in 15s..41s, because: "two replicas for three copies: refused until both slaves are back, connected and have reported; one can register 10 s late"}
   auto:
     - {check: writes_stopped <= 3.1s, because: "the wait of what was in flight; then as many copies as there are"}
     - {check: "send_status.SEND_OK >= 2990", because: no send is refused}
