@@ -12,4 +12,4 @@ x-race:
 x-must:
   - {side: read, rule: wait.paused-holder, host: consumer-0}
 x-must-not:
-  - {rule: kafka.fetch-min-bytes}
+  - {rule: kafka.fetch-min-bytes, for: 2..}   # after the rebalance, the new owner does wait for two fetches of 500 ms
