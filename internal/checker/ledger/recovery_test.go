@@ -158,6 +158,11 @@ func TestWhetherWritesHaveRecovered(t *testing.T) {
 				refuse(m)
 			}
 		}, false},
+		"only the last send fails": {1, func(m *message, i, of int) {
+			if i == of-1 {
+				refuse(m)
+			}
+		}, true},
 		"the load ends before the last two messages are sent": {1, func(m *message, i, of int) { m.unsent = i >= of-2 && m.due > 59*s }, true},
 		"the producer dies for good":                          {1, func(m *message, _, _ int) { m.unsent = m.due > 30*s }, false},
 		"three of four sends are refused, and the last succeeds": {1, func(m *message, i, _ int) {

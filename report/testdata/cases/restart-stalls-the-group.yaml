@@ -15,3 +15,5 @@ faults:
 x-view: result
 x-must:
   - {side: read, rule: kafka.rebalance-awaits-poll, host: consumer-3}
+x-must-not:
+  - {side: read, kind: down, partition: jobs-3}   # it waits for its own consumer
