@@ -1,7 +1,7 @@
 # Follows RemoteBrokerOffsetStore.updateConsumeOffsetToBroker. The consumer starts without a master in its route, and hardly ever polls.
 name: master-returns
 title: Only from 4.9.3 to 4.9.8 does a commit find the master that is back
-duration: 90s
+duration: 96s
 drain: {quiet: 35s}
 streams:
   - {name: t, messageSize: 200B, partitions: 2,
@@ -19,6 +19,6 @@ faults:
   - {at: 14s, duration: 2s, action: client-crash, selector: consumer-0}
 expect:
   rocketmq:
-    - {check: waiting >= 480, because: "it stays with the slave, which rejects its pulls; the master boots and registers by 66 s, and takes 20 messages/s"}
+    - {check: waiting >= 600, because: "it stays with the slave, which rejects its pulls; the master boots and registers by 66 s, and takes 20 messages/s"}
   v49:
     - {check: e2e_max <= 15s, because: "a commit, a heartbeat and a held pull take up to 5 s each"}
