@@ -1,11 +1,10 @@
-// Package chart draws line charts as inline SVG, which needs neither scripts nor a style sheet.
+// Package chart draws line charts as inline SVG, which needs neither scripts nor a style sheet. Its axes also serve the time series of a report.
 package chart
 
 import (
 	"fmt"
 	"html/template"
 	"math"
-	"strconv"
 	"strings"
 )
 
@@ -48,13 +47,13 @@ func (c Chart) HTML() template.HTML {
 	x, y := c.axes()
 	fmt.Fprintf(&b, `<figure style="margin:12px 0;flex:1 1 300px;max-width:640px"><figcaption><b>%s</b></figcaption>`, escape(c.Title))
 	fmt.Fprintf(&b, `<svg viewBox="0 0 %d %d" role="img" aria-label="%s" font-size="12" fill="currentColor" text-anchor="middle">`, width, height, escape(c.Title))
-	for _, t := range y.ticks {
-		at := y.place(t.value, bottom, top)
+	for _, t := range y.Ticks {
+		at := y.Place(t.Value, bottom, top)
 		fmt.Fprintf(&b, `<path d="M%d %dH%d" stroke="currentColor" opacity=".15"/>`, left, at, right)
-		fmt.Fprintf(&b, `<text x="%d" y="%d" text-anchor="end">%s</text>`, left-8, at+4, t.label)
+		fmt.Fprintf(&b, `<text x="%d" y="%d" text-anchor="end">%s</text>`, left-8, at+4, t.Label)
 	}
-	for _, t := range x.ticks {
-		fmt.Fprintf(&b, `<text x="%d" y="%d">%s</text>`, x.place(t.value, left, right), bottom+18, escape(t.label))
+	for _, t := range x.Ticks {
+		fmt.Fprintf(&b, `<text x="%d" y="%d">%s</text>`, x.Place(t.Value, left, right), bottom+18, escape(t.Label))
 	}
 	fmt.Fprintf(&b, `<text x="%d" y="%d" opacity=".7">%s</text>`, (left+right)/2, height-6, escape(c.XLabel))
 	var legend []string
@@ -67,10 +66,10 @@ func (c Chart) HTML() template.HTML {
 	return template.HTML(b.String())
 }
 
-func (s Series) draw(b *strings.Builder, x, y axis, colour string) {
+func (s Series) draw(b *strings.Builder, x, y Axis, colour string) {
 	var line []string
 	for _, p := range s.Points {
-		px, py, opacity := x.place(p.X, left, right), y.place(p.Y, bottom, top), 1
+		px, py, opacity := x.Place(p.X, left, right), y.Place(p.Y, bottom, top), 1
 		if p.Hollow {
 			opacity = 0
 		}
@@ -81,18 +80,7 @@ func (s Series) draw(b *strings.Builder, x, y axis, colour string) {
 	fmt.Fprintf(b, `<polyline points="%s" fill="none" stroke="%s" stroke-width="1.8" pointer-events="none"/>`, strings.Join(line, " "), colour)
 }
 
-type axis struct {
-	from, to float64
-	log      bool
-	ticks    []tick
-}
-
-type tick struct {
-	value float64
-	label string
-}
-
-func (c Chart) axes() (x, y axis) {
+func (c Chart) axes() (x, y Axis) {
 	maxX, maxY, minY := 0.0, 0.0, math.Inf(1)
 	for _, s := range c.Series {
 		for _, p := range s.Points {
@@ -102,63 +90,16 @@ func (c Chart) axes() (x, y axis) {
 			}
 		}
 	}
-	x, y = linear(maxX), linear(maxY)
+	x, y = Linear(maxX), Linear(maxY)
 	if c.LogY && maxY > 0 {
-		y = logarithmic(minY, maxY)
+		y = Logarithmic(minY, maxY)
 	}
 	if n := len(c.Categories); n > 0 {
 		const maxLabels = 10
-		x = axis{from: -0.5, to: float64(n) - 0.5}
+		x = Axis{from: -0.5, to: float64(n) - 0.5}
 		for i := 0; i < n; i += 1 + (n-1)/maxLabels {
-			x.ticks = append(x.ticks, tick{float64(i), c.Categories[i]})
+			x.Ticks = append(x.Ticks, Tick{float64(i), c.Categories[i]})
 		}
 	}
 	return x, y
-}
-
-// linear returns an axis with at most five steps of 1, 2 or 5 times a power of ten.
-func linear(highest float64) axis {
-	if highest <= 0 {
-		highest = 1
-	}
-	step := 0.0
-	for i := 0; 5*step < highest; i++ {
-		step = []float64{1, 2, 5}[i%3] * math.Pow10(i/3-6)
-	}
-	var a axis
-	for i := 0.0; a.to < highest; i++ {
-		a.extend(i * step)
-	}
-	return a
-}
-
-// logarithmic returns an axis of whole decades.
-func logarithmic(lowest, highest float64) axis {
-	exponent := int(math.Floor(math.Log10(lowest)))
-	a := axis{from: math.Pow10(exponent), log: true}
-	for ; a.to < highest || len(a.ticks) < 2; exponent++ {
-		a.extend(math.Pow10(exponent))
-	}
-	return a
-}
-
-// extend lengthens the axis to a further tick.
-func (a *axis) extend(to float64) {
-	short, suffix := to, ""
-	switch {
-	case to >= 1e6:
-		short, suffix = to/1e6, "M"
-	case to >= 1e3:
-		short, suffix = to/1e3, "k"
-	}
-	a.to, a.ticks = to, append(a.ticks, tick{to, strconv.FormatFloat(short, 'g', 6, 64) + suffix})
-}
-
-// place returns the coordinate of a value, given those of the ends of the axis.
-func (a axis) place(v float64, from, to int) int {
-	share := (v - a.from) / (a.to - a.from)
-	if a.log {
-		share = math.Log(max(v, a.from)/a.from) / math.Log(a.to/a.from)
-	}
-	return from + int(math.Round(share*float64(to-from)))
 }
