@@ -67,10 +67,10 @@ func TestHTMLInABrowser(t *testing.T) {
 	get(`document.querySelector(".dock summary").click()`)
 	require.Equal(t, "true", get(`document.querySelector('.dock').open`))
 
-	// A click on an event or on a moment of a story moves the cursor over all lanes, a second takes it away.
+	// A click on an event or on a moment of a story moves the cursor over the charts and the lanes of all six systems, a second takes it away.
 	for _, what := range []string{".log tr", ".beside li"} {
 		get(`document.querySelector("` + what + `[data-t]").click()`)
-		require.Equal(t, "6", get(`[...document.querySelectorAll('.cursor')].filter(c=>c.style.display==='block').length`), what)
+		require.Equal(t, "12", get(`[...document.querySelectorAll('.cursor')].filter(c=>c.style.display==='block').length`), what)
 		get(`document.querySelector("` + what + `.on").click()`)
 		require.Equal(t, "0", get(`[...document.querySelectorAll('.cursor')].filter(c=>c.style.display==='block').length`), what)
 	}

@@ -76,8 +76,11 @@ func glossary() []meaning {
 		{append(pageWords("LatencyChart"), labelLatency), "The time from a message's scheduled send time to its acknowledgement: the median and the 99th " +
 			"percentile. The latter is a lower bound, because real brokers also pause and stall."},
 		{words{labelAmplification}, "Bytes sent between servers per byte of acknowledged messages."},
-		{append(pageWords("RateChart", "KeyDelivered", "KeyDue"), labelAcked),
-			"The rate of scheduled, acknowledged and delivered messages over time. A full-height bar represents the scheduled send rate."},
+		{append(pageWords("RateChart", "KeyDelivered", "KeyDue", "KeyBurst"), labelAcked),
+			"The rate of scheduled, acknowledged and delivered messages over time. A message counts only at its first delivery. " +
+				"A chart cuts off a burst that would flatten the rest, and gives its rate."},
+		{pageWords("KeyP50", "KeyP99"), "A run measures latency in steps of 100 ms. Each value of a chart covers one or more steps, " +
+			"and is the median of their medians, or the highest of their 99th percentiles."},
 		{append(pageWords("Timeline"), labelCause), "Each system's faults, cluster reactions, downtime and effects on messages, in chronological order. " +
 			"A cause is what blocked the affected partition in this run; the setting in brackets controls that cause."},
 		{words{labelWhatIf, labelTry}, "Each row is a rerun of the same faults after one change, and has the worst figures of all seeds. " +
@@ -107,7 +110,7 @@ func glossary() []meaning {
 		{words{labelLesson}, "What a built-in scenario was written to show. mqsim show has the whole text."},
 		{append(pageWords("Rules"), labelRules), "The broker behaviour that explains a result, with its source."},
 		{pageWords("Drain", "KeyLead", "KeySync", "KeyBehind", "KeyPaused", "KeyDead", "KeyCoord", "KeyIdle", "Host", "Events"), "Each lane in the HTML report shows the role of one server over time."},
-		{pageWords("LagChart", "BehindChart"), "The number of messages that the consumers, or the most lagging replica, have not yet received."},
+		{pageWords("LagChart", "KeyLag", "KeyReplicaLag"), "The number of messages that the consumers, or the most lagging replica, have not yet received."},
 		{append(pageWords("Flow", "Told", "Stored", "Received"), slices.Sorted(maps.Values(fates))...), "The outcome of every message: the result that the producer received, where the message was stored when the run ended, and whether a consumer received it."},
 		{pageWords("Metrics", "Performance"), "The metrics of a run. Use mqsim explain NAME to see the definition of a metric."},
 	}

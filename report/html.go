@@ -54,7 +54,7 @@ type htmlSection struct {
 	Setting                                                    []string
 	SeedWarnings                                               []string
 	Blocks                                                     []block
-	Bars                                                       []htmlSystem
+	ChartNote                                                  string
 	Unfolded                                                   bool
 	Curves                                                     []template.HTML
 	Results, Performance, Throughput                           htmlGrid
@@ -176,12 +176,14 @@ func (t *htmlTable) section() htmlSection {
 		}
 		s.Whys = append(s.Whys, why)
 	}
+	var runs []*result.Result
 	for _, y := range t.s.systems {
 		if run := shownRun(y); run != nil {
-			s.Bars, s.Systems = append(s.Bars, t.drawBars(run)), append(s.Systems, t.system(run))
+			runs, s.Systems = append(runs, run), append(s.Systems, t.system(run))
 			t.eventsOf(&s, run)
 		}
 	}
+	t.addCharts(&s, runs)
 	t.trimEvents(&s)
 	return s
 }

@@ -41,7 +41,7 @@ func TestTheBarOfReadsAgreesWithTheTable(t *testing.T) {
 
 			_, bar, found := strings.Cut(page.String(), `aria-label="reads: `)
 			require.True(t, found)
-			bar, _, _ = strings.Cut(bar, `<div class="lane">`)
+			bar, _, _ = strings.Cut(bar, `<figure`)
 			from, to := 100.0, 0.0
 			for _, m := range downBar.FindAllStringSubmatch(bar, -1) {
 				left, _ := strconv.ParseFloat(m[1], 64)

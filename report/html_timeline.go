@@ -16,11 +16,13 @@ import (
 // everything that -v tells.
 type htmlSystem struct {
 	Name, Verdict, VerdictWord, Scene string
+	Seed                              string // "" if the section has only one
 	Story, Harms                      []htmlMoment
 	Bands                             []htmlSpan
 	BandNames                         [][]htmlName
 	Strips                            []htmlStrip
 	Charts                            []htmlChart
+	ReplicaLag                        *htmlChart // stands beside the roles of the hosts
 	Hosts                             []htmlLane
 	Ticks                             []htmlTick
 	Flow                              template.HTML
@@ -59,18 +61,13 @@ type htmlStrip struct {
 	Gaps        []htmlSpan
 }
 
-type htmlChart struct {
-	Label, Max string
-	SVG        template.HTML
-	Low        bool
-}
-
 type htmlLane struct {
 	Name, Aria string
 	Spans      []htmlSpan
 }
 
-type htmlTick struct{ Left, Text string }
+// htmlTick is a label at a percentage of its axis.
+type htmlTick struct{ At, Text string }
 
 // share is n/end in percent with two digits.
 func share(n, end result.Number) string {
@@ -96,7 +93,7 @@ func spanOn(from, to, end result.Number) (s htmlSpan, ok bool) {
 func (t *htmlTable) drawBars(r *result.Result) htmlSystem {
 	s := htmlSystem{Name: r.System, Ticks: ticks(t.end)}
 	if len(t.s.seeds) > 1 {
-		s.Scene = t.say(labelSeed, r.Seed)
+		s.Seed = t.say(labelSeed, r.Seed)
 	}
 	if load := r.Window[1]; load < t.end {
 		s.DrainAt, s.DrainTitle = share(load, t.end), t.label("Drain")
@@ -116,7 +113,6 @@ func (t *htmlTable) system(r *result.Result) htmlSystem {
 	a := &account{run: r}
 	t.fill(a, false)
 	s.Scene, s.Story, s.Harms = a.scene, t.moments(a.events), t.moments(a.harms)
-	s.Charts = t.charts(r, end)
 	s.Hosts = t.hosts(r, end)
 	s.Flow = flowSVG(r.Flow, t.language)
 	for _, l := range r.Losses {
@@ -184,7 +180,7 @@ func (t *htmlTable) bands(s *htmlSystem, r *result.Result, end result.Number) {
 				hosts = append(hosts, o.Hosts...)
 			}
 		}
-		put(f.Name+" ("+f.Action+" "+strings.Join(hosts, "+")+")", f.From, f.To)
+		put(f.Action+" "+strings.Join(hosts, "+")+" ("+f.Name+")", f.From, f.To) // a narrow chart cuts off the end
 	}
 	for _, o := range r.Operations {
 		put(o.Do+" "+strings.Join(o.Hosts, "+"), o.At, o.At)
@@ -393,11 +389,11 @@ func ticks(end result.Number) (out []htmlTick) {
 	step := result.Int(1)
 	for _, n := range []int64{1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 1200, 3600, 7200, 14400} {
 		step = result.Int(n)
-		if end/step <= 7 {
+		if end <= 6*step {
 			break
 		}
 	}
-	for at := result.Number(0); at < end-step/2; at += step {
+	for at := result.Number(0); at < end-end/8; at += step { // leaves room for the last label on a phone
 		out = append(out, htmlTick{share(at, end), seconds(at)})
 	}
 	return append(out, htmlTick{"100", seconds(end) + " s"})

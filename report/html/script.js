@@ -9,8 +9,9 @@ var go=document.getElementById('play');
 if(go){go.hidden=false;go.addEventListener('click',function(){
 var f=document.createElement('iframe');f.title=go.textContent;f.srcdoc=JSON.parse(document.getElementById('player').textContent);
 document.getElementById('stage').appendChild(f);go.parentNode.removeChild(go);});}
-q('.timeline').forEach(function(box){
-var end=+box.dataset.end,cursors=q('.cursor',box),log=box.querySelector('.log'),rows=q('tr[data-t]',box),moments=q('li[data-t]',box),pinned=null;
+q('.timeline').forEach(function(timeline){
+// The cursor runs through the whole section: the charts at its top, and the lanes of the timeline.
+var box=timeline.closest('section'),end=+timeline.dataset.end,cursors=q('.cursor',box),log=box.querySelector('.log'),rows=q('tr[data-t]',box),moments=q('li[data-t]',box),pinned=null;
 var dock=box.querySelector('.dock'),now=box.querySelector('.now');
 function show(at){cursors.forEach(function(c){var x=Math.min(1,Math.max(0,at/end));c.style.display='block';c.style.left=100*x+'%';c.className=x>.9?'cursor end':'cursor';c.firstChild.textContent=at.toFixed(2)+' s'})}
 function hide(){cursors.forEach(function(c){c.style.display='none'})}
@@ -21,7 +22,7 @@ function pin(at,el){if(pinned===at&&el&&el.classList.contains('on')){pinned=null
 pinned=at;mark(el);show(at)}
 // The pointer moves the cursor and nothing else: lanes and events stay where the reader has them.
 q('.lanes',box).forEach(function(l){
-var sys=l.closest('.sys').dataset.s;
+var sys=l.closest('[data-s]').dataset.s;
 function at(e){var b=q('.bands',l)[0].getBoundingClientRect(),x=(e.clientX-b.left)/b.width;return x>=0&&x<=1?x*end:null}
 l.addEventListener('mousemove',function(e){var a=at(e);if(a!==null){show(a);say(last(a,sys))}});
 l.addEventListener('mouseleave',function(){if(pinned===null){hide();say(null)}else{show(pinned);say(q('tr.on',box)[0])}});
