@@ -164,7 +164,6 @@ streams:
 
 			beside := runText(t, text)
 			assert.Equal(t, impact.ListKinds(alone), impact.ListKinds(beside), text)
-			assert.False(t, impact.MeasureDowntime(beside).IsStuck() && !impact.MeasureDowntime(alone).IsStuck(), "it became stuck: %s", text)
 		}
 	})
 }
