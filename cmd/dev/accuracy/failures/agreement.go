@@ -11,20 +11,24 @@ import (
 
 // This file decides whether a real run agrees with a cell of the comparison. The README of the stored runs states the rule.
 
-// cellFigures are what the table would show of one run.
+// cellFigures are what the rule compares of one run.
 type cellFigures struct {
 	// Undelivered counts the acknowledged messages that never arrive, and LossPeriod is the time in which they were acknowledged.
 	Undelivered int64         `json:"undelivered,omitempty"`
 	LossPeriod  result.Number `json:"loss_period,omitempty"`
-	Stuck       impact.Reach  `json:"stuck,omitempty"`
+	Stuck       reach         `json:"stuck,omitempty"`
 	// Longest is the longest outage of any client, and Stopped that of all producers or all consumers.
 	Longest result.Number `json:"longest"`
 	Stopped result.Number `json:"stopped"`
 }
 
 func measureCell(r *result.Result) cellFigures {
-	d := impact.MeasureDowntime(r)
-	f := cellFigures{Undelivered: impact.CountUndelivered(r), Stuck: max(d.Writes, d.Reads), Longest: d.Longest.Length, Stopped: d.Stopped}
+	writes, _ := impact.MeasureService(r, result.WriteSide)
+	reads, _ := impact.MeasureService(r, result.ReadSide)
+	f := cellFigures{
+		Undelivered: impact.CountUndelivered(r), Stuck: measureStuck(r, writes.Unrecovered || reads.Unrecovered),
+		Longest: max(writes.Outage.Length, reads.Outage.Length), Stopped: max(writes.Stopped.Length, reads.Stopped.Length),
+	}
 
 	var times []result.Number
 	for _, h := range r.Harms {
@@ -87,7 +91,7 @@ func (s standing) findWorst() agreement { return max(s.Loss, s.Downtime) }
 var (
 	// raceWindow bounds the loss of a race. A real fault takes milliseconds to apply, and a broker may flush or replicate meanwhile.
 	raceWindow = result.Int(1)
-	// briefStop is the stop of all clients below which the table says only "some".
+	// briefStop is the stop of all clients below which such stops count as equal.
 	briefStop = result.Int(3)
 )
 
@@ -111,17 +115,17 @@ func (p cellPrediction) judgeDowntime(actual cellFigures) agreement {
 	}
 
 	stuck := p.findWorst().Stuck
-	isRace := slices.ContainsFunc(p.Seeds, func(f cellFigures) bool { return f.Stuck == impact.None })
+	isRace := slices.ContainsFunc(p.Seeds, func(f cellFigures) bool { return f.Stuck == nobody })
 
-	// The word "stuck" takes the place of the seconds, as far as it holds for both.
+	// Being stuck takes the place of the seconds, as far as it holds for both.
 	both := min(stuck, actual.Stuck)
-	if both == impact.None && !p.accepts(actual, func(f cellFigures) result.Number { return f.Longest }) {
+	if both == nobody && !p.accepts(actual, func(f cellFigures) result.Number { return f.Longest }) {
 		return differs
 	}
-	if both < impact.All && !p.accepts(actual, func(f cellFigures) result.Number { return max(f.Stopped, briefStop) }) {
+	if both < everybody && !p.accepts(actual, func(f cellFigures) result.Number { return max(f.Stopped, briefStop) }) {
 		return differs
 	}
-	return judgePresence(stuck > impact.None, actual.Stuck > impact.None, isRace)
+	return judgePresence(stuck > nobody, actual.Stuck > nobody, isRace)
 }
 
 // judgePresence compares whether the table and the real run have a harm at all.

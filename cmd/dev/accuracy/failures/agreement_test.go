@@ -5,7 +5,6 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -13,7 +12,7 @@ func lose(messages, seconds int64) cellFigures {
 	return cellFigures{Undelivered: messages, LossPeriod: result.Int(seconds)}
 }
 
-func wait(longest, stopped int64, stuck impact.Reach) cellFigures {
+func wait(longest, stopped int64, stuck reach) cellFigures {
 	return cellFigures{Longest: result.Int(longest), Stopped: result.Int(stopped), Stuck: stuck}
 }
 
@@ -38,12 +37,12 @@ func TestAgreement(t *testing.T) {
 		"below it":                     {runs{wait(36, 0, 0), wait(40, 0, 0)}, runs{wait(25, 0, 0)}, standing{Downtime: differs}},
 		"a brief stop of all":          {runs{wait(40, 0, 0)}, runs{wait(40, 2, 0)}, standing{}},
 		"all are down, and not some":   {runs{wait(40, 0, 0)}, runs{wait(40, 9, 0)}, standing{Downtime: differs}},
-		"stuck for any time":           {runs{wait(50, 50, impact.All)}, runs{wait(90, 90, impact.All)}, standing{}},
-		"some stuck, beside a stop":    {runs{wait(170, 10, impact.Some)}, runs{wait(170, 30, impact.Some)}, standing{Downtime: differs}},
-		"stuck, and not predicted":     {runs{wait(44, 0, 0)}, runs{wait(45, 0, impact.Some)}, standing{Downtime: differs}},
-		"not stuck, though it must be": {runs{wait(45, 0, impact.Some)}, runs{wait(44, 0, 0)}, standing{Downtime: differs}},
-		"not stuck, but all are down":  {runs{wait(170, 10, impact.Some), wait(30, 10, 0)}, runs{wait(120, 120, 0)}, standing{Downtime: differs}},
-		"not stuck, like another seed": {runs{wait(170, 0, impact.Some), wait(30, 0, 0)}, runs{wait(30, 0, 0)}, standing{Downtime: notReproduced}},
+		"stuck for any time":           {runs{wait(50, 50, everybody)}, runs{wait(90, 90, everybody)}, standing{}},
+		"some stuck, beside a stop":    {runs{wait(170, 10, somebody)}, runs{wait(170, 30, somebody)}, standing{Downtime: differs}},
+		"stuck, and not predicted":     {runs{wait(44, 0, 0)}, runs{wait(45, 0, somebody)}, standing{Downtime: differs}},
+		"not stuck, though it must be": {runs{wait(45, 0, somebody)}, runs{wait(44, 0, 0)}, standing{Downtime: differs}},
+		"not stuck, but all are down":  {runs{wait(170, 10, somebody), wait(30, 10, 0)}, runs{wait(120, 120, 0)}, standing{Downtime: differs}},
+		"not stuck, like another seed": {runs{wait(170, 0, somebody), wait(30, 0, 0)}, runs{wait(30, 0, 0)}, standing{Downtime: notReproduced}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var actual []*cellRun

@@ -11,7 +11,6 @@ import (
 
 	"github.com/mqsim/mqsim/cmd/internal/verify"
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -144,7 +143,7 @@ func (c *cell) summarize(today standing) (s cellSummary) {
 	return s
 }
 
-// wordFigures returns the range of some real runs, in the figures of the table.
+// wordFigures returns the range of some real runs, in the figures that the rule of agreement compares.
 func wordFigures(runs ...*cellRun) i18n.Text {
 	var all []cellFigures
 	for _, r := range runs {
@@ -168,12 +167,12 @@ func wordRange(show result.Show, all []cellFigures) i18n.Text {
 		return text
 	}
 
-	pattern := i18n.Text{En: "down %s / %s and %s", Zh: "中断 %s / %s，%s"}
-	if slices.ContainsFunc(all, func(f cellFigures) bool { return f.Stuck > impact.None }) {
-		pattern = i18n.Text{En: "down for the whole fault, %s / %s and %s", Zh: "故障期间始终中断，%s / %s，%s"}
+	pattern := i18n.Text{En: "longest outage %s (of all clients: %s) and %s", Zh: "最长中断 %s（全部客户端：%s），%s"}
+	if slices.ContainsFunc(all, func(f cellFigures) bool { return f.Stuck > nobody }) {
+		pattern = format(i18n.Text{En: "down for the whole fault, %s", Zh: "故障期间始终中断，%s"}, pattern)
 	}
-	return format(pattern, span("writes_stopped", func(f cellFigures) result.Number { return f.Stopped }),
-		span("write_outage", func(f cellFigures) result.Number { return f.Longest }), text)
+	return format(pattern, span("write_outage", func(f cellFigures) result.Number { return f.Longest }),
+		span("writes_stopped", func(f cellFigures) result.Number { return f.Stopped }), text)
 }
 
 // listCellRuns returns a row for each run, and then today's differences.

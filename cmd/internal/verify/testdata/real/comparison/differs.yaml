@@ -16,7 +16,7 @@ isolated/rocketmq-async:
   reason: >-
     A producer fails from its first route refresh after the NameServers have dropped the master, until its first one after the master is back: for 30 or 60 s.
     `verify` starts all clients together, so in each run the three real producers refreshed within 2 s of each other, and failed for one period only, from about 146 s.
-    That is at the edge of both the tolerance and "until repair": one of three runs agrees.
+    That is at the edge of both the tolerance and "down for the whole fault": one of three runs agrees.
     The model gives each client its own phase, and on every seed one of them fails earlier. No rule is missing, so it was not changed.
 isolated/rocketmq-failover:
   loss: not reproduced
