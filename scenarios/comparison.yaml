@@ -4,8 +4,8 @@ title:
   en: "Which of ten setups survives which failure, and are the fastest ones safe?"
   zh: "十种部署方式，各能承受哪些故障，最快的是否可靠？"
 lesson:
-  en: "Most waits are default timeouts, which you can shorten. Throughput is what one master or cluster sustains."
-  zh: "大多数中断时长取决于默认超时，可以调短。吞吐量是单个 master 或单个集群可持续的速率。"
+  en: "Most outages last as long as a default timeout, which you can shorten. In split, destroyed and blackout, consumers read only at the end."
+  zh: "中断时长大多取决于默认超时，可以调短。split、destroyed 和 blackout 中的消费者都到最后才开始消费。"
 teaches: [M10, K02, R03, R04]
 seeAlso: failover
 hardware: cloud-ssd
@@ -178,7 +178,7 @@ cases:
 
   isolated:
     label: {en: "leader cut off", zh: "网络隔离"}
-    title: {en: "a leader is cut off from all but clients for 170 s", zh: "主节点与其他服务器断开 170 秒，客户端仍可访问"}
+    title: {en: "only clients can reach a leader for 170 s", zh: "主节点与其他服务器断开 170 秒，客户端仍可访问"}
     duration: 240s # a master registers again within 30 s, and clients refresh their routes within 30 s more
     faults: [{name: partition, at: 3s..5s, duration: 170s, action: partition, selector: primary}]
     models: {kafka: *in-turn}
@@ -270,7 +270,43 @@ cases:
         - *kept
       rocketmq-failover: *rolling-promoted
 
-  # This aims at a race: the partition makes sure that the replicas are behind, as they are at a high load.
+  # This aims at a race. RabbitMQ detects a partition after 60 to 75 s, and pause_minority misses one that heals within the next
+  # 7 s; the restart then discards one side. The other brokers have long detected it by then.
+  split:
+    label: {en: "cut off, restarted", zh: "隔离后重启"}
+    title:
+      en: "a leader is cut off for 72 s, just past RabbitMQ's detection, and then restarts"
+      zh: "leader 被隔离 72 秒（刚过 RabbitMQ 的检测时间），随后重启"
+    show: loss
+    duration: 135s
+    maxOtherSeeds: 2
+    streams: [{name: orders, messageSize: 4KiB, producers: [{count: 3, rate: 10}], consumers: *late}]
+    models: &small-buffer {rabbitmq: {consumer: {prefetch: 2}}}
+    faults: [{name: partition, at: 3s..5s, duration: 72s, action: partition, selector: primary}]
+    operations:
+      - {at: 85s, do: restart, selector: broker-1, models: [kafka]}
+      - {at: 85s, do: restart, selector: broker-a-0, models: [rocketmq]}
+      - {at: 85s, do: restart, selector: n1, models: [rabbitmq]}
+    allowProblems: {rocketmq-failover: [lost], rabbitmq-mirrored: [lost]}
+    # Two rows lose on some seeds: rabbitmq-mirrored, and rocketmq-failover, whose master since 5.4 acknowledges the sends that were
+    # waiting for a slave when it drops that slave.
+    expect:
+      kafka-acks-1:
+        - check: lost > 0
+          because: {en: "the old leader truncates what it acknowledged alone", zh: "旧 leader 截断它独自确认的消息"}
+      kafka-acks-all: &split-2
+        - check: lost == 0
+          because: {en: "nothing is acknowledged without a replica", zh: "没有副本就不会确认"}
+      kafka-fsync: *split-2
+      rocketmq-sync-2m2s: *split-2
+      rocketmq-dledger: *split-2
+      rabbitmq-quorum: *split-2
+      rocketmq-async: &split-3
+        - check: lost == 0
+          because: {en: "without failover there is no second writer", zh: "没有故障转移，就不会出现第二个写入方"}
+      rabbitmq-classic: *split-3
+
+  # This aims at a race too: the partition makes sure that the replicas are behind, as they are at a high load.
   destroyed:
     label: {en: "disk lost", zh: "磁盘损毁"}
     title: {en: "a leader is destroyed with its disk, with replicas 2 s behind", zh: "副本落后 2 秒时，主节点连同磁盘损毁"}
@@ -387,12 +423,12 @@ cases:
         - check: traffic > rabbitmq-quorum.traffic
           because: {en: "each mirror gets a message twice: from the channel and through the ring", zh: "每个镜像会收到两份消息：一份来自 channel，一份来自环"}
 
-  # There are enough producers and messages in flight for the servers to be the limit; more only fill queues.
+  # Each call sends one message. There are enough producers and messages in flight for the servers to be the limit; more only fill queues.
   top:
     label: {en: "throughput", zh: "吞吐量"}
     title:
-      en: "the most messages for one master or cluster, one for each call, with default batching"
-      zh: "单个 master 或单个集群的可持续吞吐量，逐条发送，批量参数取默认值"
+      en: "what one master or cluster sustains, with default batching"
+      zh: "单个 master 或集群的可持续吞吐量，批量参数取默认值"
     show: rate
     maxOtherSeeds: 0
     duration: 1s
@@ -434,7 +470,7 @@ cases:
           because: {en: "all three nodes handle every message", zh: "每条消息都要由三个节点处理"}
       rabbitmq-quorum: *rate-rabbitmq
 
-  # The case `rate`, for the one setup whose throughput it changes more than fivefold. The summary table adds it to that cell of `top`.
+  # The case `rate`, for the one setup whose throughput it changes more than fivefold. The summary table has it in a line below `top`.
   batched:
     label: {en: "large batches", zh: "加大批量"}
     title: {en: "the most messages of 1 KiB, in batches of up to 1 MiB", zh: "1 KiB 消息的可持续吞吐量，每批最大 1 MiB"}
@@ -520,7 +556,7 @@ cases:
             pullThresholdForQueue: 2
             pullBatchSize: 2
             consumeFromWhere: CONSUME_FROM_FIRST_OFFSET
-    models: &small-buffer {rabbitmq: {consumer: {prefetch: 2}}}
+    models: *small-buffer
     faults: [{name: freeze, at: 3s..5s, duration: 85s, action: pause, selector: primary}]
     allowProblems: {rabbitmq-mirrored: [stuck]}
     expect:
@@ -579,40 +615,3 @@ cases:
       rocketmq-dledger: *replica-4
       rabbitmq-mirrored: *replica-4
       rabbitmq-quorum: *replica-4
-
-  # This aims at a race too. RabbitMQ detects a partition after 60 to 75 s, and pause_minority misses one that heals within the next
-  # 7 s; the restart then discards one side. The other brokers have long detected it by then.
-  split:
-    onRequest: true
-    label: {en: "cut off, restarted", zh: "隔离后重启"}
-    title:
-      en: "isolated for 72 s, just past RabbitMQ's detection, then restarted"
-      zh: "leader 被隔离 72 秒（刚过 RabbitMQ 的检测时间），随后重启"
-    show: loss
-    duration: 135s
-    maxOtherSeeds: 9
-    streams: [{name: orders, messageSize: 4KiB, producers: [{count: 3, rate: 10}], consumers: *late}]
-    models: *small-buffer
-    faults: [{name: partition, at: 3s..5s, duration: 72s, action: partition, selector: primary}]
-    operations:
-      - {at: 85s, do: restart, selector: broker-1, models: [kafka]}
-      - {at: 85s, do: restart, selector: broker-a-0, models: [rocketmq]}
-      - {at: 85s, do: restart, selector: n1, models: [rabbitmq]}
-    allowProblems: {rocketmq-failover: [lost], rabbitmq-mirrored: [lost]}
-    # Two rows lose on some seeds: rabbitmq-mirrored, and rocketmq-failover, whose master since 5.4 acknowledges the sends that were
-    # waiting for a slave when it drops that slave.
-    expect:
-      kafka-acks-1:
-        - check: lost > 0
-          because: {en: "the old leader truncates what it acknowledged alone", zh: "旧 leader 截断它独自确认的消息"}
-      kafka-acks-all: &split-2
-        - check: lost == 0
-          because: {en: "nothing is acknowledged without a replica", zh: "没有副本就不会确认"}
-      kafka-fsync: *split-2
-      rocketmq-sync-2m2s: *split-2
-      rocketmq-dledger: *split-2
-      rabbitmq-quorum: *split-2
-      rocketmq-async: &split-3
-        - check: lost == 0
-          because: {en: "without failover there is no second writer", zh: "没有故障转移，就不会出现第二个写入方"}
-      rabbitmq-classic: *split-3
