@@ -59,7 +59,9 @@ func composeComparison(t *testing.T, lang string) *report.Matrix {
 func TestWorseOutcomesOfFurtherSeeds(t *testing.T) {
 	testflag.Campaign(t)
 	// Of the first 200 seeds, only 157 makes rocketmq-sync-2m2s skip messages in `dead`.
-	args := []string{"run", "--seeds", "1..30,157", "--advice", "off"}
+	// The scenario allows only the problems of its own seeds, and this test looks for others.
+	const anyProblem = "allowProblems.all=[lost, skipped, discarded, waiting, stuck, exited, writes-unrecovered, reads-unrecovered]"
+	args := []string{"run", "--seeds", "1..30,157", "--advice", "off", "--set", anyProblem}
 	for _, name := range shownFailures {
 		args = append(args, "comparison."+name)
 	}
