@@ -32,7 +32,7 @@ func glossary() []meaning {
 			"a single partition, queue or client. 35+ s had not ended on some seed. See write_downtime and read_downtime."},
 		{append(pageWords("KeyPartial"), labelDown, labelIncidents), "A client is down on a partition or queue while its messages wait or fail " +
 			"there, and none is served for longer than the SLO (1 s by default). An outage lasts while any client is down."},
-		{words{labelUntilRepair}, "A fault lasted at least 30 s, and the clients were down until it ended."},
+		{words{labelOnlySimulated}, "A loss in the built-in comparison that no stored test on real brokers has shown."},
 		{words{labelUnrecovered}, "The clients were still down when the run ended."},
 		{append(pageWords("KeyImpaired"), labelDegraded, labelLagging), "Degraded: requests were served more slowly than the SLO allows, " +
 			"or only some were served. Lagging: consumers kept consuming, but had a backlog."},
@@ -65,7 +65,7 @@ func glossary() []meaning {
 		{words{summary.LabelSlowService, summary.LabelSlowWrites, summary.LabelSlowReads, summary.LabelSomeFail},
 			"A wait in which messages still got through, but later than the SLO allows, or not all of them."},
 		{words{labelCauses}, "The summary table of a scenario with cases has the worst seed of each system. " +
-			"9 / 30 s: all producers or all consumers were down for 9 s at a stretch, and the downtime was 30 s in all."},
+			"This command prints the whole report of one cell, with its downtime and causes."},
 		{words{labelInjected}, "The faults and operations that took effect."},
 		{words{labelWeak}, "Sends that RocketMQ stored but for which it returned a status other than SEND_OK, such as FLUSH_SLAVE_TIMEOUT: the required flush or replication had not completed."},
 		{words{labelUnread}, "Acknowledged messages that were still in a consumer group's backlog when the run ended."},

@@ -10,27 +10,27 @@ import (
 )
 
 // This file arranges the cases of a scenario as a matrix. matrix_cells.go measures its cells, matrix_tables.go words them,
-// matrix_price.go does both for the last table, matrix_names.go labels the rows, matrix_notes.go has what stands below the tables,
-// and matrix_text.go prints it all.
+// matrix_price.go does both for the last table, matrix_names.go has what is known of the built-in comparison, matrix_answer.go and
+// matrix_notes.go have what stands above and below the tables, and matrix_text.go prints it all.
 
 // Matrix compares the systems of a scenario in its cases. Its texts have one language.
 type Matrix struct {
 	Name  string `json:"name"`
 	Title string `json:"title"`
+	// Answer says which systems lost nothing, and how many had an outage.
+	Answer string `json:"answer"`
 	// Setting says what ran: the brokers, the seeds and the load, and what the command has changed.
 	Setting []string       `json:"setting"`
 	Columns []MatrixColumn `json:"columns"`
 	Rows    []MatrixRow    `json:"rows"`
-	// Tables are what a reader sees: downtime, losses and rates, as far as a case shows them. That of the rates also has the cases that
+	// Tables are what a reader sees: availability, losses and rates, as far as a case shows them. That of the rates also has the cases that
 	// show latency or traffic.
 	Tables []MatrixTable `json:"tables"`
-	// Findings name the systems that lost nothing, and the objections that no table shows.
+	// Findings name the objections that no table shows.
 	Findings []string `json:"findings,omitempty"`
 	// Troubles are the failed expectations and invalid runs.
 	Troubles []string `json:"troubles,omitempty"`
-	// Legend has the question of each table, with its hint.
-	Legend []string `json:"legend"`
-	Lesson string   `json:"lesson,omitempty"`
+	Lesson   string   `json:"lesson,omitempty"`
 	// Command explains one cell.
 	Command string `json:"command"`
 
@@ -68,26 +68,28 @@ type MatrixCell struct {
 	Seed   uint64   `json:"seed"`
 }
 
-// MatrixTable answers one question for each system.
+// MatrixTable has one figure for each system and case.
 type MatrixTable struct {
-	Show     result.Show `json:"show"`
-	Question string      `json:"question"`
-	// Hint explains the words that its entries use.
+	Show    result.Show `json:"show"`
+	Heading string      `json:"heading"`
+	// Hint says what its entries count.
 	Hint string `json:"hint,omitempty"`
-	// Columns are indexes of Matrix.Columns. A case that loses messages is in the table of losses too, whatever it shows.
+	// Columns are indexes of Matrix.Columns.
 	Columns []int `json:"columns"`
 	// Entries has a list for each of Matrix.Rows, with an entry for each of these Columns.
 	Entries [][]MatrixEntry `json:"entries"`
+	// Notes stand below the table.
+	Notes []string `json:"notes,omitempty"`
 }
 
 // MatrixEntry is what a table says of a cell.
 type MatrixEntry struct {
 	Text string `json:"text"`
-	// Note has the figure of a case that has no column of its own: "large batches: 100k/s".
+	// Note marks a loss that real brokers have not shown.
 	Note string `json:"note,omitempty"`
 	// Tone chooses the colour. It is empty, or else one of short, long, stuck and lost.
 	Tone string `json:"tone,omitempty"`
-	// Value is the seconds, the messages, the rate or the traffic, and Seed is the seed that gave it.
+	// Value is the availability, the messages, the rate or the traffic, and Seed is the seed that gave it.
 	Value result.Number `json:"value,omitempty"`
 	Seed  uint64        `json:"seed"`
 }
@@ -151,7 +153,8 @@ func (t *table) composeMatrix(cases []*section) *Matrix {
 	t.s = whole
 	t.labelRows(m)
 	t.addTables(m)
-	m.Setting, m.Findings, m.Command = t.describeSetting(m), t.listFindings(m), t.explainCell(m)
+	m.Answer, m.Findings = t.wordAnswer(m), t.listFindings(m)
+	m.Setting, m.Command = t.describeSetting(m), t.explainCell(m)
 	return m
 }
 

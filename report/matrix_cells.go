@@ -15,10 +15,12 @@ import (
 // outcome is the worst that one system suffered in one case, with any seed.
 type outcome struct {
 	*system
-	downtime    impact.Downtime
-	undelivered int64
-	price       price
-	objections  []objection
+	// leastAvailable is the seed behind the cell of availability, and service is its worse side.
+	leastAvailable *result.Result
+	service        result.Service
+	undelivered    int64
+	price          price
+	objections     []objection
 	// seeds has the seed behind the figure of each table.
 	seeds map[result.Show]uint64
 }
@@ -29,15 +31,15 @@ func measureOutcome(y *system, show result.Show) *outcome {
 		runs = []*result.Result{{Seed: y.runs[0].Seed}} // an invalid run has no figures
 	}
 
-	longest := impact.FindMostDown(runs)
+	worst := impact.FindLeastAvailable(runs)
 	lossiest := slices.MaxFunc(runs, func(a, b *result.Result) int {
 		return cmp.Compare(impact.CountUndelivered(a), impact.CountUndelivered(b))
 	})
 	p := measurePrice(runs, show)
 	return &outcome{
-		system: y, downtime: impact.MeasureDowntime(runs...), undelivered: impact.CountUndelivered(lossiest), price: p,
+		system: y, leastAvailable: worst, service: impact.MeasureWorseSide(worst), undelivered: impact.CountUndelivered(lossiest), price: p,
 		objections: y.listObjections(),
-		seeds:      map[result.Show]uint64{result.ShowDowntime: longest.Seed, result.ShowLoss: lossiest.Seed, result.ShowRate: p.seed},
+		seeds:      map[result.Show]uint64{result.ShowDowntime: worst.Seed, result.ShowLoss: lossiest.Seed, result.ShowRate: p.seed},
 	}
 }
 

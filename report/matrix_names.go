@@ -1,6 +1,12 @@
 package report
 
-import "github.com/mqsim/mqsim/result"
+import (
+	"slices"
+
+	"github.com/mqsim/mqsim/result"
+)
+
+// This file has what is known only of the built-in comparison: the labels of its setups, and which of their losses real brokers have shown.
 
 // setupLabels name the systems of the built-in comparison in every summary table, and so in the README's picture and the web UI.
 var setupLabels = map[string]result.Text{
@@ -14,6 +20,23 @@ var setupLabels = map[string]result.Text{
 	"rabbitmq-classic":   {En: "classic queue", Zh: "经典队列"},
 	"rabbitmq-mirrored":  {En: "mirrored queue (3.13)", Zh: "镜像队列（3.13）"},
 	"rabbitmq-quorum":    {En: "quorum queue", Zh: "仲裁队列"},
+}
+
+// realLosses has, by case, the setups that lost or skipped messages in a stored run on real brokers. A test checks it against these runs.
+var realLosses = map[string][]string{
+	"crash":     {"kafka-acks-1"},
+	"dead":      {"rocketmq-async"},
+	"isolated":  {"kafka-acks-1", "rocketmq-failover"},
+	"rolling":   {"kafka-acks-1"},
+	"split":     {"kafka-acks-1", "rabbitmq-mirrored", "rocketmq-failover"},
+	"destroyed": {"kafka-acks-1", "rabbitmq-classic", "rocketmq-async"},
+	"blackout":  {"kafka-acks-1", "kafka-acks-all", "rabbitmq-classic", "rabbitmq-mirrored", "rocketmq-async"},
+}
+
+// isOnlySimulated reports whether a cell of the built-in comparison has a loss that real brokers have not shown.
+func (m *Matrix) isOnlySimulated(row, column int) bool {
+	o, isBuiltIn := m.outcomes[row][column], m.Rows[row].Label != ""
+	return isBuiltIn && o != nil && o.undelivered > 0 && !slices.Contains(realLosses[m.Columns[column].Name], o.name)
 }
 
 // labelRows gives the rows of the built-in comparison their labels. A changed setup has none, because its label may no longer be true.

@@ -13,19 +13,21 @@ import (
 
 // This file words what stands below the tables of a matrix.
 
-// listFindings names the systems that lost nothing, and has a line for each kind of objection that the table of losses does not count.
+// listFindings has a line for the losses that have no column, and one for each other kind of objection.
 func (t *table) listFindings(m *Matrix) (list []string) {
-	var safe []string
-	var kinds []result.ObjectionKind
-	for i, row := range m.outcomes {
-		if !slices.ContainsFunc(row, mayHaveLost) {
-			safe = append(safe, m.Rows[i].System)
+	tabled := m.selectColumns(result.ShowLoss)
+	losses := t.locate(m, func(row, k int) string {
+		if m.outcomes[row][k].undelivered == 0 || slices.Contains(tabled, k) {
+			return ""
 		}
-	}
-	if len(safe) > 0 {
-		list = append(list, t.say("Lost nothing in these runs: %s", t.join(comma, safe...)))
+		e := t.wordEntry(m, row, k, result.ShowLoss)
+		return t.join(brackets, t.say("%s in %s", e.Text, m.Rows[row].System), e.Note)
+	})
+	if losses != "" {
+		list = append(list, t.say("Lost or skipped in the other cases: %s", losses))
 	}
 
+	var kinds []result.ObjectionKind
 	for k := range m.Columns {
 		for _, o := range m.listOutcomes(k) {
 			for _, x := range o.objections {
@@ -38,29 +40,33 @@ func (t *table) listFindings(m *Matrix) (list []string) {
 	return list
 }
 
-// mayHaveLost also holds for messages that were erased or never read, and for runs that prove nothing.
-func mayHaveLost(o *outcome) bool {
-	countsMessages := func(x objection) bool { return impact.FindGround(x.Kind).Figure.Harm != "" }
-	return o != nil && (o.hasInvalidRun() || o.has(impact.Missed) || slices.ContainsFunc(o.objections, countsMessages))
-}
-
 // locateObjection is "A server exits on its own: kafka, rabbitmq (disk full)".
 func (t *table) locateObjection(m *Matrix, kind result.ObjectionKind) string {
-	var places []string
+	places := t.locate(m, func(row, k int) string {
+		if !m.outcomes[row][k].has(kind) {
+			return ""
+		}
+		return m.Rows[row].System
+	})
+
+	text := []rune(t.say(colon, impact.FindGround(kind).Label, places))
+	return strings.ToUpper(string(text[:1])) + string(text[1:])
+}
+
+// locate joins the words that some cells get, with the label of each case after those of its cells. It skips a case that does not apply.
+func (t *table) locate(m *Matrix, word func(row, column int) string) (places string) {
 	for k, column := range m.Columns {
-		var systems []string
-		for _, o := range m.listOutcomes(k) {
-			if o.has(kind) {
-				systems = append(systems, o.name)
+		var cells string
+		for i, row := range m.outcomes {
+			if row[k] != nil {
+				cells = t.join(comma, cells, word(i, k))
 			}
 		}
-		if len(systems) > 0 {
-			places = append(places, t.say(brackets, t.join(comma, systems...), column.Label))
+		if cells != "" {
+			places = t.join(semicolon, places, t.say(brackets, cells, column.Label))
 		}
 	}
-
-	text := []rune(t.say(colon, impact.FindGround(kind).Label, t.join(semicolon, places...)))
-	return strings.ToUpper(string(text[:1])) + string(text[1:])
+	return places
 }
 
 // listTroubles returns the alarms and failed expectations of a case, on any seed.
@@ -168,7 +174,7 @@ func (o *outcome) weigh(show result.Show) (weight int, seed uint64) {
 		return 3, o.seeds[result.ShowLoss]
 	case len(o.objections) > 0:
 		return 2, o.objections[0].run.Seed
-	case o.downtime.Total >= briefOutage:
+	case o.service.Unavailable > 0:
 		return 1, o.seeds[show]
 	}
 	return 0, o.seeds[show]

@@ -136,18 +136,37 @@ func (t *table) explainPrice(o *outcome) (lines []string) {
 	return lines
 }
 
-// askForPrice returns the heading of the table.
-func (t *table) askForPrice(m *Matrix) (question, hint string) {
+// describePriceTable adds the heading of the table, and the rates that have no column.
+func (t *table) describePriceTable(m *Matrix, part *MatrixTable) {
 	load := m.mergeLoads(priceShows...)
 	switch {
 	case m.shows(result.ShowLatency) || m.shows(result.ShowTraffic):
-		question = t.say("Latency and throughput")
+		part.Heading = t.say("Latency and throughput")
 	case load.Unlimited:
-		question = t.say("Sustainable throughput")
+		part.Heading = t.say("Sustainable throughput")
 	default:
-		question = t.say("Rate")
+		part.Heading = t.say("Rate")
 	}
-	return question, t.wordSizes(load)
+	part.Hint = t.wordSizes(load)
+
+	for k, column := range m.Columns {
+		for i, row := range m.Rows {
+			if m.isSecondRate(k) && row.Cells[k] != nil {
+				rate := t.wordEntry(m, i, k, result.ShowRate).Text
+				part.Notes = append(part.Notes, t.say("%s reaches %s with %s (--case %s).", row.Name(), rate, column.Label, column.Name))
+			}
+		}
+	}
+}
+
+// isSecondRate reports whether a case measures a rate again, for one of the systems of the case before it. Its column would be
+// nearly empty, so its figure stands below the table.
+func (m *Matrix) isSecondRate(k int) bool {
+	if k == 0 || m.Columns[k].Show != result.ShowRate || m.Columns[k-1].Show != result.ShowRate {
+		return false
+	}
+	hasBoth := func(row []*outcome) bool { return row[k] != nil && row[k-1] != nil }
+	return len(m.listOutcomes(k)) == 1 && len(m.listOutcomes(k-1)) > 1 && slices.ContainsFunc(m.outcomes, hasBoth)
 }
 
 // describePrices says what the figures of the table mean, and on which servers they hold.

@@ -3,12 +3,12 @@ package report
 import (
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/checker/impact"
+	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file words the outcomes of a matrix, in a table for each question.
+// This file words the outcomes of a matrix, in a table for each kind of figure.
 
 // The tones of an entry.
 const (
@@ -18,83 +18,82 @@ const (
 	toneLost  = "lost"
 )
 
-// A failover of any kind has a brief outage. A long one takes more than the detection of a crash.
-var briefOutage, longOutage = result.Int(3), result.Int(15)
+// From these percentages of late messages on, an entry has the tones short and long.
+var someLate, manyLate = result.Int(1), result.Int(20)
 
 func (t *table) addTables(m *Matrix) {
 	for _, show := range []result.Show{result.ShowDowntime, result.ShowLoss, result.ShowRate} {
-		part := MatrixTable{Show: show, Entries: make([][]MatrixEntry, len(m.Rows))}
-		for k, column := range m.Columns {
-			loses := slices.ContainsFunc(m.listOutcomes(k), func(o *outcome) bool { return o.undelivered > 0 })
-			hasColumn := selectTable(column.Show) == show && !m.isSecondRate(k)
-			if hasColumn || (show == result.ShowLoss && loses) {
-				part.Columns = append(part.Columns, k)
-			}
-		}
+		part := MatrixTable{Show: show, Columns: m.selectColumns(show), Entries: make([][]MatrixEntry, len(m.Rows))}
 		if len(part.Columns) == 0 {
 			continue
 		}
 
-		for i, row := range m.outcomes {
+		for i := range m.Rows {
 			for _, k := range part.Columns {
-				e := t.wordEntry(row[k], show)
-				if show == result.ShowRate && m.isSecondRate(k+1) && row[k+1] != nil {
-					e.Note = t.say(colon, m.Columns[k+1].Label, t.wordEntry(row[k+1], show).Text)
-				}
-				part.Entries[i] = append(part.Entries[i], e)
+				part.Entries[i] = append(part.Entries[i], t.wordEntry(m, i, k, show))
 			}
 		}
 
-		part.Question, part.Hint = t.askQuestion(m, part)
-		m.Tables, m.Legend = append(m.Tables, part), append(m.Legend, t.join(brackets, part.Question, part.Hint))
+		switch show {
+		case result.ShowDowntime:
+			t.describeAvailability(m, &part)
+		case result.ShowLoss:
+			t.describeLosses(&part)
+		default:
+			t.describePriceTable(m, &part)
+		}
+		m.Tables = append(m.Tables, part)
 	}
 }
 
-// isSecondRate reports whether a case measures a rate again, for one of the systems of the case before it. Its column would be
-// nearly empty, so its figure goes into that system's cell.
-func (m *Matrix) isSecondRate(k int) bool {
-	if k == 0 || k == len(m.Columns) || m.Columns[k].Show != result.ShowRate || m.Columns[k-1].Show != result.ShowRate {
-		return false
+// selectColumns returns the cases of a table. Cases that show losses have that table to themselves, because their consumers usually
+// start late, and a 0 beside them could mean only that a message was read in time. Without such cases, it has those that lose messages.
+func (m *Matrix) selectColumns(show result.Show) (columns []int) {
+	takesLosers := show == result.ShowLoss && !m.shows(result.ShowLoss)
+	for k, column := range m.Columns {
+		loses := slices.ContainsFunc(m.listOutcomes(k), func(o *outcome) bool { return o.undelivered > 0 })
+		hasColumn := selectTable(column.Show) == show && !m.isSecondRate(k)
+		if hasColumn || (takesLosers && loses) {
+			columns = append(columns, k)
+		}
 	}
-	hasBoth := func(row []*outcome) bool { return row[k] != nil && row[k-1] != nil }
-	return len(m.listOutcomes(k)) == 1 && len(m.listOutcomes(k-1)) > 1 && slices.ContainsFunc(m.outcomes, hasBoth)
+	return columns
 }
 
-func (t *table) askQuestion(m *Matrix, part MatrixTable) (question, hint string) {
-	switch part.Show {
-	case result.ShowLoss:
-		return t.say("How many acknowledged messages never arrive?"), ""
-	case result.ShowRate:
-		return t.askForPrice(m)
+func (t *table) describeAvailability(m *Matrix, part *MatrixTable) {
+	var slos, lengths []result.Number
+	for _, o := range m.listOutcomes(part.Columns...) {
+		for _, r := range o.valid() {
+			lengths = append(lengths, r.Window[1])
+			if r.Ledger != nil {
+				slos = append(slos, r.Ledger.SLO)
+			}
+		}
 	}
 
-	outcomes := m.listOutcomes(part.Columns...)
-	hint = t.say("all outages together")
-	if slices.ContainsFunc(outcomes, func(o *outcome) bool { return hitsSomeLonger(o.downtime) }) {
-		hint = t.say("longest outage of all producers or consumers / all outages together")
+	slo := t.say("the SLO")
+	if slos = slices.Compact(slos); len(slos) == 1 && slos[0] > 0 {
+		slo = t.say("%s s", slos[0].String())
 	}
-	return t.say("How long are clients down?"), hint
+	part.Heading = t.say("Availability")
+	part.Hint = t.say("share of writes or of reads done within %s, whichever is lower, on the worst seed", slo)
+
+	// The same outage is a smaller share of a longer run, so a milder failure can have the lower figure.
+	if len(slices.Compact(slices.Clone(lengths))) > 1 {
+		shortest, longest := slices.Min(lengths), slices.Max(lengths)
+		part.Notes = append(part.Notes, t.say("Compare only within a column: the runs last from %s to %s s.", shortest.String(), longest.String()))
+	}
 }
 
-// hitsSomeLonger reports whether some clients were down for clearly longer than all of them.
-func hitsSomeLonger(d impact.Downtime) bool {
-	if open := max(d.OpenWrites, d.OpenReads); open > impact.None {
-		return open == impact.Some
+func (t *table) describeLosses(part *MatrixTable) {
+	part.Heading, part.Hint = t.say("Acknowledged messages lost or skipped"), t.say("on the worst seed")
+	if slices.ContainsFunc(slices.Concat(part.Entries...), func(e MatrixEntry) bool { return e.Note != "" }) {
+		part.Notes = append(part.Notes, t.say("Simulation only: tests on real brokers have not shown this loss."))
 	}
-	if d.IsStuck() {
-		return max(d.Writes, d.Reads) == impact.Some
-	}
-
-	last, all := roundToSeconds(d.Total), roundToSeconds(d.Stopped) // as the cell prints them
-	return last >= briefOutage && last > all && impact.Exceeds(d.Total, d.Stopped)
 }
 
-func roundToSeconds(n result.Number) result.Number {
-	second := result.Int(1)
-	return (n + second/2) / second * second
-}
-
-func (t *table) wordEntry(o *outcome, show result.Show) (e MatrixEntry) {
+func (t *table) wordEntry(m *Matrix, row, column int, show result.Show) (e MatrixEntry) {
+	o := m.outcomes[row][column]
 	switch {
 	case o == nil:
 		return MatrixEntry{Text: t.say("n/a")}
@@ -102,95 +101,37 @@ func (t *table) wordEntry(o *outcome, show result.Show) (e MatrixEntry) {
 		e.Text = t.say("invalid run")
 	case show == result.ShowLoss:
 		e = t.wordLoss(o)
+		if m.isOnlySimulated(row, column) {
+			e.Note = t.say(labelOnlySimulated)
+		}
 	case show == result.ShowRate:
 		e = t.wordPrice(o.price)
 	default:
-		e = t.wordDowntime(o)
+		e = t.wordAvailabilityEntry(o)
 	}
 
 	e.Seed = o.seeds[show]
 	return e
 }
 
-func (t *table) wordDowntime(o *outcome) MatrixEntry {
-	d := o.downtime
-	e := MatrixEntry{Text: t.wordOutage(d), Value: d.Total}
+// wordAvailabilityEntry has no figure for a run that did not recover, because that would tell only how long the run went on.
+func (t *table) wordAvailabilityEntry(o *outcome) MatrixEntry {
+	switch {
+	case o.service.Unrecovered:
+		return MatrixEntry{Text: t.say(labelUnrecovered), Tone: toneStuck}
+	case !impact.HasAvailability(o.leastAvailable):
+		return MatrixEntry{Text: "-"}
+	}
 
-	switch slow := t.wordSlowService(o); {
-	case d.IsStuck():
-		e.Tone = toneStuck
-	case d.Longest.Open || d.Total >= longOutage:
+	e := MatrixEntry{Value: result.Int(100) - o.service.Unavailable}
+	e.Text = summary.FormatPercent(e.Value) + "%"
+	switch late := o.service.Unavailable; {
+	case late >= manyLate:
 		e.Tone = toneLong
-	case d.Total >= briefOutage:
+	case late >= someLate:
 		e.Tone = toneShort
-	case slow != "":
-		e.Text, e.Tone = t.join(comma, e.Text, slow), toneShort
 	}
 	return e
-}
-
-// wordOutage is "9 / 30 s", or one figure if that says as much.
-func (t *table) wordOutage(d impact.Downtime) string {
-	if hitsSomeLonger(d) {
-		return t.wordStop(d) + " / " + t.wordTotal(d)
-	}
-	return t.wordTotal(d)
-}
-
-// wordStop tells for how long all producers or all consumers were down. A plain figure shares the unit of the one that follows it.
-func (t *table) wordStop(d impact.Downtime) string {
-	switch seconds := d.Stopped.Fixed(0); {
-	case d.StoppedAtEnd:
-		return t.say("over %s s", seconds)
-	case d.IsStuck():
-		return t.say("%s s", seconds)
-	default:
-		return seconds
-	}
-}
-
-// wordTotal tells the downtime: the sum of the outages of any client.
-func (t *table) wordTotal(d impact.Downtime) string {
-	switch {
-	case d.OpenWrites+d.OpenReads > impact.None:
-		return t.nameSide(d.OpenWrites, d.OpenReads, labelUnrecovered)
-	case d.IsStuck():
-		return t.nameSide(d.Writes, d.Reads, labelUntilRepair)
-	case d.Longest.Open:
-		return t.say("over %s s", d.Total.Fixed(0))
-	}
-	return t.say("%s s", d.Total.Fixed(0))
-}
-
-// nameSide puts the side on which more clients were down before the end of their downtime.
-func (t *table) nameSide(writes, reads impact.Reach, end i18n.Msg) string {
-	switch {
-	case writes > reads:
-		return t.say(colon, labelWrites, end)
-	case reads > writes:
-		return t.say(colon, labelReads, end)
-	}
-	return t.say(end)
-}
-
-// wordSlowService tells why a cell without downtime is not healthy; "" if it is.
-func (t *table) wordSlowService(o *outcome) string {
-	lasts := func(side result.Side, kind result.IncidentKind) bool {
-		f := impact.Figure{Side: side, Kind: kind}
-		return f.Measure(f.FindWorst(o.everySeed)) >= briefOutage
-	}
-
-	switch {
-	case slices.ContainsFunc(o.everySeed, impact.FigureOf(result.HarmWeak).IsNotable):
-		return t.say("weak acks")
-	case slices.ContainsFunc(o.everySeed, impact.FigureOf(result.HarmFailed).IsNotable):
-		return t.say("sends fail")
-	case lasts(result.WriteSide, result.Degraded) || lasts(result.ReadSide, result.Degraded):
-		return t.say("but slow")
-	case lasts(result.ReadSide, result.Lagging):
-		return t.say("reads lag")
-	}
-	return ""
 }
 
 func (t *table) wordLoss(o *outcome) MatrixEntry {

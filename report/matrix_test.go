@@ -2,7 +2,6 @@ package report
 
 import (
 	"fmt"
-	"io"
 	"regexp"
 	"strings"
 	"testing"
@@ -10,7 +9,6 @@ import (
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/base/layout"
-	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/runner"
 	"github.com/mqsim/mqsim/scenarios"
@@ -29,7 +27,7 @@ cases:
     label: {en: <leader> killed, zh: 主节点宕机}
     faults: [{at: 3s..5s, duration: 30s, action: kill, selector: primary}]
     expect: {classic: [write_downtime < 5s]}
-  isolated: {faults: [{at: 3s..5s, duration: 30s, action: partition, selector: primary}]}
+  isolated: {label: a partition of the whole network, faults: [{at: 3s..5s, duration: 30s, action: partition, selector: primary}]}
   replica: {faults: [{at: 3s, duration: 5s, action: kill, selector: replica, optional: true}]}
   destroyed:
     show: loss
@@ -54,11 +52,12 @@ func TestCasesArePrintedAsAMatrix(t *testing.T) {
 	f := runCases(t, casesOfTwo, 2)
 	text := render(t, "table", f, Options{})
 	for _, want := range []string{
-		`^How long are clients down\? \(longest outage of all producers or consumers / all outages together\) <leader> killed isolated replica `,
-		`classic until repair \d s / writes: n/a until repair `, // it has no replica
-		`quorum [01] s \d s / writes: [01] s until repair `,     // the majority elects a leader, and one producer waits
-		`never arrive\? .*classic all \d+ .*quorum 0 `,
-		`Rate \(1 KiB\) .*1.2k/s Lost nothing in these runs: quorum `,
+		`^1 of 2 setups kept and delivered every acknowledged message in these runs: quorum. Every setup had an outage in some case. `,
+		`Availability \(share of writes or of reads done within 1 s, whichever is lower, on the worst seed\) .* killed .*network replica `,
+		`classic [1-5]\d% \d\d% n/a quorum (99\.\d+|100)% \d\d% (99\.\d+|100)% `,                                         // it has no replica
+		`% --case crash <leader> killed: the leader dies --case isolated a partition of the whole network Acknowledged `, // replica has only a name
+		`lost or skipped \(on the worst seed\) destroyed classic all \d+ quorum 0 `,
+		`Rate \(1 KiB\) .*1.2k/s `,
 		`Worst of up to 3 simulations, at 9 to 10 messages/s. Servers have 4 cores, and disks of 400 MB/s that flush in 2.0 ms. Rates are estimates`,
 		`✗ crash, classic: write_downtime < 5s, was`,
 		`Causes: mqsim run mine.yaml --case crash --seed 1 --systems classic$`,
@@ -66,13 +65,13 @@ func TestCasesArePrintedAsAMatrix(t *testing.T) {
 		require.Regexp(t, want, oneLine(text))
 	}
 
-	t.Run("a partial outage has one notation", func(t *testing.T) {
-		partial := Matrices(f, "en")[0].Tables[0].Entries[1][1].Text
-		require.Contains(t, partial, " / ")
+	t.Run("each format has the answer, the cells and the definitions", func(t *testing.T) {
+		m := Matrices(f, "en")[0]
 		for _, format := range []string{"markdown", "html"} {
-			require.Contains(t, oneLine(render(t, format, f, Options{})), partial, format)
+			for _, want := range []string{m.Answer, m.Tables[0].Hint, m.Tables[0].Entries[1][1].Text, "--case crash", "the leader dies"} {
+				require.Contains(t, oneLine(render(t, format, f, Options{})), want, format)
+			}
 		}
-		require.Contains(t, oneLine(text), strings.TrimSuffix(partial, " until repair"), "the terminal has the rest in the next line")
 	})
 
 	t.Run("a stored result gives the same", func(t *testing.T) {
@@ -85,8 +84,9 @@ func TestCasesArePrintedAsAMatrix(t *testing.T) {
 		m := Matrices(f, "en")[0]
 		cell := m.Rows[1].Cells[1]
 		own := &result.File{Scenarios: f.Scenarios, Results: f.Results[3:4]}
-		worst := collect(own.Results[0].WithOtherSeeds(), metricOf("writes_stopped")).max
-		require.Equal(t, worst.Fixed(0), strings.Fields(m.Tables[0].Entries[1][1].Text)[0])
+		seeds := own.Results[0].WithOtherSeeds()
+		worst := min(collect(seeds, metricOf("write_availability")).min, collect(seeds, metricOf("read_availability")).min)
+		require.Equal(t, worst, m.Tables[0].Entries[1][1].Value)
 		require.Contains(t, oneLine(render(t, "table", own, Options{})), regexp.MustCompile(`writes [^(]*s`).FindAllString(cell.Range, 1)[0])
 		require.Contains(t, cell.Causes[0], "majority")
 	})
@@ -95,7 +95,7 @@ func TestCasesArePrintedAsAMatrix(t *testing.T) {
 		page := string(render(t, "html", f, Options{}))
 		require.Contains(t, page, "mine: Two &lt;queues&gt;")
 		require.Contains(t, page, "&lt;leader&gt; killed")
-		require.Contains(t, page, `data-tone="stuck">until repair`)
+		require.Contains(t, page, `data-tone="long">`)
 		for _, r := range f.Results {
 			require.Contains(t, strings.ReplaceAll(page, "%2f", "/"), fmt.Sprintf(`href="#%s/%s"`, r.Scenario, r.System))
 			require.Equal(t, 1, strings.Count(page, fmt.Sprintf(`id="%s/%s"`, r.Scenario, r.System)))
@@ -104,7 +104,7 @@ func TestCasesArePrintedAsAMatrix(t *testing.T) {
 
 	t.Run("Markdown adds the reports of failed cases", func(t *testing.T) {
 		page := string(render(t, "markdown", f, Options{}))
-		require.Regexp(t, `^### ❌ mine: Two &lt;queues&gt;\n(?s:.*)\| +until repair \|(?s:.*)### ❌ mine.crash`, page)
+		require.Regexp(t, `^### ❌ mine: Two &lt;queues&gt;\n(?s:.*)\| +\d\d% \|(?s:.*)### ❌ mine.crash`, page)
 		require.NotContains(t, page, "mine.isolated")
 	})
 
@@ -131,49 +131,25 @@ func listEntries(part MatrixTable) (rows []string) {
 	return rows
 }
 
-func TestALongFaultIsWaitedOutOrOutlasted(t *testing.T) {
+func TestACellSaysThatARunDidNotRecover(t *testing.T) {
 	m := Matrices(runCases(t, `name: stuck
-duration: 90s
+duration: 50s
 streams: [{name: t, partitions: 3, producers: [{count: 3, rate: 6}], consumers: [{count: 3}]}]
 systems:
   kafka: {version: "4.4", topic: {replication.factor: 3}, producer: {route: each}}
   rocketmq: {version: "5.5", mode: classic, slaves: 1}
-  rabbitmq: {version: "4.2", nodes: 3}
 cases:
-  brief: {faults: [{at: 5s, duration: 8s, action: kill, selector: primary}]}
-  long: {faults: [{at: 5s, duration: 30s, action: kill, selector: primary}]}
-  boots: {faults: [{at: 5s, duration: 35s, action: power-loss, crash: none, selector: primary}]}
+  brief: {duration: 40s, faults: [{at: 5s, duration: 8s, action: kill, selector: primary}]}
   never: {faults: [{at: 5s, permanent: true, action: kill, selector: primary}]}
-  late: {faults: [{at: 75s, permanent: true, action: kill, selector: primary}]}
+  late: {faults: [{at: 45s, permanent: true, action: kill, selector: primary}]}
 `, 0), "en")[0]
 
 	rows := listEntries(m.Tables[0])
-	require.Regexp(t, `^((\d+ / )?\d+ s( \| |$)){5}`, rows[0], "it fails over, whenever the fault ends")
-	require.Regexp(t, `^\d+ s( \| until repair){2} \| did not recover \| over \d+ s$`, rows[1], "consumers of the slave get none of the messages that are due")
-	require.Regexp(t, `^[0-2] / \d+ s \| [0-2] s / until repair \| [0-2] s / until repair \| [0-2] s / did not recover \| [0-2] / over \d+ s$`,
-		rows[2], "nobody can read a queue without its node, and the publish that the power loss has blocked ends in the drain")
-	require.Regexp(t, `^\d+ / 3\d s$`, m.Tables[0].Entries[0][2].Text, "all wait for the election, and one for its request timeout")
+	require.Regexp(t, `^\d\d% \| \d\d% \| \d\d%$`, rows[0], "it fails over, whenever the fault ends")
+	require.Regexp(t, `^\d\d% \| did not recover \| did not recover$`, rows[1], "a late failure leaves the availability high")
+	require.Equal(t, []string{"Compare only within a column: the runs last from 40 to 50 s."}, m.Tables[0].Notes)
+	require.Equal(t, "No acknowledged message was lost in these runs. Every setup had an outage in some case.", m.Answer)
 	require.Equal(t, "3+3", m.Rows[0].Servers)
-}
-
-func TestBothFiguresOfAnOutage(t *testing.T) {
-	lasting := func(all, last int64) impact.Downtime { // in tenths of a second
-		return impact.Downtime{Stopped: result.Ratio(all, 10), Total: result.Ratio(last, 10)}
-	}
-	open, stuck := lasting(50, 250), lasting(200, 600)
-	open.StoppedAtEnd, open.Longest.Open, stuck.StoppedAtEnd, stuck.Writes = true, true, true, impact.Some
-
-	mixed := lasting(400, 600) // all producers waited for the repair, and some consumers never returned
-	mixed.Writes, mixed.Reads = impact.All, impact.Some
-	mixed.OpenReads = impact.Some
-
-	words := newTable(io.Discard, &result.File{}, Options{}, unlimited)
-	for want, d := range map[string]impact.Downtime{
-		"9 / 30 s": lasting(92, 301), "0 / 3 s": lasting(2, 29), "4 s": lasting(38, 44), "10 s": lasting(94, 96),
-		"over 5 s / over 25 s": open, "over 20 s / writes: until repair": stuck, "40 s / reads: did not recover": mixed,
-	} {
-		require.Equal(t, want, words.wordOutage(d))
-	}
 }
 
 func TestAnyFileCanShowThePrices(t *testing.T) {
@@ -201,7 +177,7 @@ cases:
 	require.Regexp(t, ` 1\.\dx `, string(render(t, "table", f, Options{ASCII: true})))
 }
 
-func TestASecondRateOfOneSystemJoinsItsCell(t *testing.T) {
+func TestASecondRateOfOneSystemStandsBelowTheTable(t *testing.T) {
 	f := runCases(t, `name: comparison
 duration: 2s
 workload: {producerRate: 100}
@@ -210,13 +186,15 @@ cases:
   slow: {show: rate}
   fast: {show: rate, only: [rabbitmq-quorum], workload: {producerRate: 900}}
 `, 0)
-	require.Regexp(t, ` slow rabbitmq-classic 100/s rabbitmq-quorum 100/s fast: 900/s `, oneLine(render(t, "table", f, Options{})))
-	require.Contains(t, string(render(t, "markdown", f, Options{})), "100/s (fast: 900/s)")
-	require.Contains(t, string(render(t, "html", f, Options{})), "100/s<small>fast: 900/s</small>")
+	const note = "rabbitmq-quorum reaches 900/s with fast (--case fast)."
+	require.Contains(t, oneLine(render(t, "table", f, Options{})), " slow rabbitmq-classic 100/s rabbitmq-quorum 100/s "+note)
+	for _, format := range []string{"markdown", "html"} {
+		require.Contains(t, string(render(t, format, f, Options{})), note, format)
+	}
 
 	t.Run("only the unchanged built-in comparison has labels", func(t *testing.T) {
 		f.Scenarios[0].Library = true
-		require.Regexp(t, ` slow --systems RabbitMQ classic queue 100/s rabbitmq-classic quorum queue `, oneLine(render(t, "table", f, Options{})))
+		require.Regexp(t, ` slow --systems RabbitMQ classic queue 100/s rabbitmq-classic RabbitMQ quorum queue `, oneLine(render(t, "table", f, Options{})))
 
 		f.Set = []string{"rabbitmq-classic.queue.x-queue-type=quorum"}
 		require.NotContains(t, string(render(t, "table", f, Options{})), "classic queue")
@@ -247,31 +225,18 @@ func TestATopRateHasOneDigitOrIs15(t *testing.T) {
 	}
 }
 
-func TestLosingTheMessagesDoesNotHideStuckReads(t *testing.T) {
-	m := Matrices(runCases(t, `name: alone
+func TestACellHasTheWorseSide(t *testing.T) {
+	f := runCases(t, `name: alone
 duration: 45s
 workload: {producerRate: 3}
 systems:
   kafka: {version: "4.4", topic: {replication.factor: 3}, producer: {acks: 1}}
 cases:
-  brief: {faults: [{at: 3s, duration: 20s, action: partition, selector: primary}]}
-  long: {faults: [{at: 3s, duration: 35s, action: partition, selector: primary}]}
-`, 0), "en")[0]
-	require.Regexp(t, `^2\d s \| reads: until repair$`, listEntries(m.Tables[0])[0])
-}
-
-func TestACellWithoutDowntimeTellsOtherHarm(t *testing.T) {
-	m := Matrices(runCases(t, `name: neutral
-duration: 25s
-workload: {producerRate: 5}
-systems:
-  rocketmq: {version: "4.9", mode: classic, slaves: 1, broker: {brokerRole: SYNC_MASTER}}
-cases:
   healthy: {duration: 5s}
-  slave: {faults: [{at: 3s, duration: 15s, action: kill, selector: replica}]}
-  slow: {streams: [{name: t, producers: [{rate: 5}], consumers: [{process: 400ms}]}]}
-`, 0), "en")[0]
-	require.Equal(t, []string{"0 s | 0 s, weak acks | 0 s, reads lag"}, listEntries(m.Tables[0]))
+  long: {faults: [{at: 3s, duration: 35s, action: partition, selector: primary}]}
+`, 0)
+	require.Equal(t, result.Int(100), f.Results[1].Metrics["write_availability"], "the old leader acknowledges alone")
+	require.Regexp(t, `^100% \| [12]?\d%$`, listEntries(Matrices(f, "en")[0].Tables[0])[0])
 }
 
 // arrangeCases makes a case of each result.
@@ -285,16 +250,34 @@ func arrangeCases(results ...*result.Result) *result.File {
 }
 
 func TestAMatrixTellsWhatAnySeedHas(t *testing.T) {
-	stuck, invalid, broken := withSeeds(draw{}, draw{}), withSeeds(draw{}, draw{}), draw{}.result(1)
-	stuck.Spread.Runs[0].Stuck, invalid.Spread.Runs[0].Verdict, broken.Verdict = result.Text{En: "split"}, result.Invalid, result.Invalid
+	late, stuck, invalid := withSeeds(draw{writes: 9}, draw{writes: 20, lost: 1}), withSeeds(draw{}, draw{}), withSeeds(draw{}, draw{})
+	late.Metrics["write_availability"] = result.Int(90)
+	late.Spread.Runs[0].Metrics["read_availability"] = result.Int(78)
+	stuck.Spread.Runs[0].Stuck = result.Text{En: "split"}
+	invalid.Spread.Runs[0].Verdict = result.Invalid
+	broken := draw{}.result(1)
+	broken.Verdict = result.Invalid
 
-	m := Matrices(arrangeCases(withSeeds(draw{writes: 9}, draw{writes: 20, lost: 1}), stuck, invalid, broken), "en")[0]
-	require.Equal(t, []string{"20 s | 0 s | 0 s | invalid run"}, listEntries(m.Tables[0]))
+	m := Matrices(arrangeCases(late, stuck, invalid, broken), "en")[0]
+	require.Equal(t, []string{"78% | - | - | invalid run"}, listEntries(m.Tables[0]), "a run that measures no availability has no 100%")
+	require.Equal(t, uint64(2), m.Tables[0].Entries[0][0].Seed)
 	require.Equal(t, []string{"1"}, listEntries(m.Tables[1]), "only the case that loses gets a column of losses")
+	require.Equal(t, "No setup kept and delivered every acknowledged message. Every setup had an outage in some case.", m.Answer)
 	require.Equal(t, []string{"The cluster does not fully recover: rocketmq (c1)"}, m.Findings)
 	require.Contains(t, m.Troubles[0], "c2, ")
 
-	require.Empty(t, Matrices(arrangeCases(withSeeds(draw{}, draw{}), invalid), "en")[0].Findings, "an invalid run may have lost messages")
+	m = Matrices(arrangeCases(withSeeds(draw{}, draw{}), invalid), "en")[0]
+	require.Equal(t, "An invalid run leaves open whether messages are lost: rocketmq.", m.Answer)
+}
+
+func TestCasesThatShowLossesHaveTheirTableToThemselves(t *testing.T) {
+	f := arrangeCases(withSeeds(draw{}, draw{lost: 3}), withSeeds(draw{}, draw{}))
+	f.Scenarios[1].Case.Show = result.ShowLoss
+
+	m := Matrices(f, "en")[0]
+	require.Equal(t, []int{1}, m.Tables[1].Columns)
+	require.Equal(t, []string{"Lost or skipped in the other cases: 3 in rocketmq (c0)"}, m.Findings)
+	require.Contains(t, m.Answer, "No setup kept")
 }
 
 func TestTheCommandOfAMatrixRunsTheVeryCell(t *testing.T) {

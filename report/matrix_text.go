@@ -13,7 +13,7 @@ import (
 
 const labelCauses i18n.Msg = "Causes:"
 
-// arrangeTable returns the columns of a table, after one with the systems. A narrow one breaks its labels and entries.
+// arrangeTable returns the columns of a table, after one with the systems. A narrow one breaks its labels.
 func (t *table) arrangeTable(m *Matrix, index int, narrow bool) []measure {
 	part, labelled := m.Tables[index], m.Rows[0].Label != ""
 	var names measure
@@ -30,9 +30,6 @@ func (t *table) arrangeTable(m *Matrix, index int, narrow bool) []measure {
 	if labelled && index == len(m.Tables)-1 { // the notes below it, and commands, use these names
 		all = append(all, systems)
 	}
-	if labelled && narrow {
-		groupByBroker(all, m.Rows)
-	}
 	return all
 }
 
@@ -45,38 +42,9 @@ func (t *table) arrangeColumn(m *Matrix, part MatrixTable, j int, narrow bool) m
 	paints := map[string]paint{toneStuck: bad, toneLost: bad}
 	for _, entries := range part.Entries {
 		e := entries[j]
-		text := t.join(brackets, e.Text, e.Note)
-		if narrow {
-			text = strings.TrimSpace(t.breakEntry(e.Text) + "\n" + unbroken(e.Note))
-		}
-		own.cells = append(own.cells, cell{keepUnits(text), paints[e.Tone]})
+		own.cells = append(own.cells, cell{unbroken(t.join(colon, e.Note, e.Text)), paints[e.Tone]}) // the figures stay aligned
 	}
 	return own
-}
-
-// groupByBroker moves the broker from the name of each row to a line above its rows, so that a table fits 80 columns.
-func groupByBroker(all []measure, rows []MatrixRow) {
-	for i, row := range slices.Backward(rows) {
-		all[0].cells[i] = cell{text: unbroken(" " + row.Label)}
-		if i > 0 && rows[i-1].Broker == row.Broker {
-			continue
-		}
-
-		for j := range all {
-			all[j].cells = slices.Insert(all[j].cells, i, cell{})
-		}
-		all[0].cells[i] = cell{row.Broker, strong}
-	}
-}
-
-// breakEntry gives the words that end a downtime a line of their own.
-func (t *table) breakEntry(text string) string {
-	for _, end := range []string{t.say(labelUntilRepair), t.say(labelUnrecovered)} {
-		if start, found := strings.CutSuffix(text, end); found && start != "" {
-			return strings.TrimSpace(start) + "\n" + end
-		}
-	}
-	return text
 }
 
 // breakLabel breaks a label at the blank or hyphen that makes it narrowest. Chinese has neither, and breaks in the middle, unless it is one short word.
@@ -112,15 +80,10 @@ func (t *table) printMatrix(m *Matrix, alone bool) {
 		t.titled(m.Name, m.Title, 0)
 		t.line()
 	}
+	t.paragraph(cell{}, cell{m.Answer, strong}, 0)
+	t.line()
 	for i := range m.Tables {
-		if t.printBesideRates(m, i) {
-			break
-		}
-		t.paragraph(cell{}, cell{m.Legend[i], strong}, 0)
-		for _, columns := range t.wrapColumns(t.arrangeTable(m, i, true)) {
-			t.table(t.beside(columns), "", t.width)
-			t.line()
-		}
+		t.printMatrixTable(m, i)
 	}
 
 	var names []string
@@ -141,63 +104,78 @@ func (t *table) printMatrix(m *Matrix, alone bool) {
 	t.line(t.st.paint(faint, t.say(labelCauses)), " ", m.Command)
 }
 
-// printBesideRates prints a table with that of the rates to its right, if that is the next one and both fit.
-func (t *table) printBesideRates(m *Matrix, i int) bool {
-	if i+1 == len(m.Tables) || m.Tables[i+1].Show != result.ShowRate {
-		return false
+// printMatrixTable prints a table with its notes and the definitions of its cases.
+func (t *table) printMatrixTable(m *Matrix, index int) {
+	part := m.Tables[index]
+	t.paragraph(cell{}, cell{keepUnits(t.join(brackets, part.Heading, part.Hint)), strong}, 0)
+	for i, columns := range t.wrapColumns(t.arrangeTable(m, index, true)) {
+		if i > 0 {
+			t.line()
+		}
+		t.table(t.beside(columns), "", t.width)
+	}
+	for _, text := range part.Notes {
+		t.paragraph(cell{text: "  "}, cell{text: keepUnits(text)}, 2)
 	}
 
-	left, right := t.arrangeTable(m, i, true), t.arrangeTable(m, i+1, true)[1:]
-	first, second, _ := strings.Cut(right[0].Title, "\n")
-	if second == "" {
-		first, second = "", first
+	defined, width := m.ListDefined(index), 0
+	for _, c := range defined {
+		width = max(width, layout.Columns(c.Name))
 	}
-	width := t.beside(right[:1]).Width()
-	rule := func(text string) string {
-		return unbroken(t.st.rule + strings.Repeat(" ", 1+width-layout.Columns(text)) + text)
+	for _, c := range defined {
+		flag := "  --case " + c.Name + strings.Repeat(" ", width-layout.Columns(c.Name)+2)
+		t.paragraph(cell{flag, faint}, cell{keepUnits(t.join(colon, c.Label, c.Title)), faint}, layout.Columns(flag))
 	}
-	right[0].Title = rule(first) + "\n" + rule(second)
-	right[0].cells = edited(right[0].cells, func(c *cell) { c.text = rule(c.text) })
-
-	both, indent := t.beside(slices.Concat(left, right)), t.beside(left).Width()+2
-	heading := m.Legend[i]
-	if layout.Columns(heading) >= indent || both.Width() > t.width {
-		return false
-	}
-
-	for _, line := range layout.Wrap(keepUnits(m.Legend[i+1]), t.width-indent-2) {
-		t.line(t.st.paint(strong, heading+strings.Repeat(" ", indent-layout.Columns(heading))+t.st.rule+" "+line))
-		heading = ""
-	}
-	t.table(both, "", t.width)
 	t.line()
-	return true
 }
 
-// markdownMatrix renders a matrix as the terminal does, and adds the titles of its cases.
+// ListDefined returns the cases whose definitions stand below a table: those that it shows first, and that have more than a name.
+func (m *Matrix) ListDefined(index int) (list []MatrixColumn) {
+	for _, k := range m.Tables[index].Columns {
+		c := m.Columns[k]
+		isFirst := index == slices.IndexFunc(m.Tables, func(part MatrixTable) bool { return slices.Contains(part.Columns, k) })
+		if isFirst && (c.Title != "" || c.Label != c.Name) {
+			list = append(list, c)
+		}
+	}
+	return list
+}
+
+// markdownMatrix renders a matrix as the terminal does.
 func (t *table) markdownMatrix(m *Matrix) {
 	t.line("### ", t.worstSign(m.cases), " ", layout.Escape(t.join(colon, m.Name, m.Title)))
+	t.markdownParagraph(m.Answer)
 	for i, part := range m.Tables {
 		t.line()
-		t.line(t.join(brackets, "**"+part.Question+"**", part.Hint))
+		t.line(t.join(brackets, "**"+part.Heading+"**", part.Hint))
 		t.markdownTable(t.arrangeTable(m, i, false))
+		for _, text := range part.Notes {
+			t.markdownParagraph(text)
+		}
+
+		var definitions []string
+		for _, c := range m.ListDefined(i) {
+			definitions = append(definitions, t.join(colon, t.say(brackets, escaped(c.Label), layout.Code("--case "+c.Name)), escaped(c.Title)))
+		}
+		t.markdownItems(definitions)
 	}
 	for _, text := range m.Findings {
 		t.markdownParagraph(text)
 	}
-
-	t.line()
-	for _, text := range m.Troubles {
-		t.line("- ", signOf[result.Fail], " ", escaped(text))
-	}
-	for _, c := range m.Columns {
-		if c.Title != "" {
-			t.line("- ", escaped(t.say(colon, c.Label, c.Title)))
-		}
-	}
+	t.markdownItems(edited(m.Troubles, func(text *string) { *text = signOf[result.Fail] + " " + escaped(*text) }))
 
 	for _, text := range append(slices.Clone(m.Setting), m.Lesson) {
 		t.markdownParagraph(text)
 	}
 	t.markdownCommand(labelCauses, m.Command)
+}
+
+// markdownItems prints a list, if it has any items. They are Markdown already.
+func (t *table) markdownItems(items []string) {
+	if len(items) > 0 {
+		t.line()
+	}
+	for _, item := range items {
+		t.line("- ", item)
+	}
 }

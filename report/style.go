@@ -19,17 +19,16 @@ type style struct {
 	dash, alarm    string
 	arrow, atLeast string
 	times          string
-	rule           string    // between two tables
 	span           [3]string // left end, line, right end of a fault's mark
 	levels         []string  // a sparkline's cells, from nothing to everything
 }
 
 func newStyle(o Options) style {
 	if o.ASCII {
-		return style{color: o.Color, tick: "ok", cross: "FAIL", dash: "-", alarm: "!!", arrow: " -> ", atLeast: ">=", times: "x", rule: "|",
+		return style{color: o.Color, tick: "ok", cross: "FAIL", dash: "-", alarm: "!!", arrow: " -> ", atLeast: ">=", times: "x",
 			span: [3]string{"|", "-", "|"}, levels: []string{".", "_", ",", ":", "-", "+", "=", "*", "#"}}
 	}
-	return style{color: o.Color, tick: "✓", cross: "✗", dash: "–", alarm: "‼", arrow: " → ", atLeast: "≥", times: "×", rule: "│",
+	return style{color: o.Color, tick: "✓", cross: "✗", dash: "–", alarm: "‼", arrow: " → ", atLeast: "≥", times: "×",
 		span: [3]string{"├", "─", "┤"}, levels: []string{"·", "▁", "▂", "▃", "▄", "▅", "▆", "▇", "█"}}
 }
 

@@ -18,7 +18,7 @@ const (
 	labelStop          i18n.Msg = "downtime"
 	labelAvailable     i18n.Msg = "%s available"
 	labelPeakLag       i18n.Msg = "peak lag %s"
-	labelUntilRepair   i18n.Msg = "until repair"
+	labelOnlySimulated i18n.Msg = "simulation only"
 	labelUnrecovered   i18n.Msg = "did not recover"
 	labelDown          i18n.Msg = "down %s"
 	labelDegraded      i18n.Msg = "degraded %s"

@@ -169,8 +169,8 @@ func (d *judged) selectReplays(c *result.Case) (replays []*judged) {
 
 	inCell := own.Seed
 	if c != nil && c.Show == result.ShowDowntime && len(findings) > 0 {
-		worst := impact.FindMostDown(own.WithOtherSeeds())
-		if impact.Exceeds(impact.MeasureDowntime(worst).Total, impact.MeasureDowntime(&own).Total) {
+		worst := impact.FindLeastAvailable(own.WithOtherSeeds())
+		if impact.Exceeds(impact.MeasureWorseSide(worst).Unavailable, impact.MeasureWorseSide(&own).Unavailable) {
 			inCell = worst.Seed
 		}
 	}

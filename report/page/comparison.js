@@ -8,9 +8,9 @@ import {findQuestion, drawReply, linkQuestion} from './question.js';
 /** @typedef {{name: string, scenario: string, label: string, title: string, show: string}} MatrixColumn */
 /** @typedef {{system: string, label: string, cells: {range: string, causes?: string[]}[]}} MatrixRow */
 /** @typedef {{text: string, note?: string, tone?: string, seed: number}} MatrixEntry */
-/** @typedef {{show: string, question: string, hint?: string, columns: number[], entries: MatrixEntry[][]}} MatrixTable */
-/** @typedef {{title: string, setting: string[], columns: MatrixColumn[], rows: MatrixRow[], tables: MatrixTable[], findings: string[],
- * lesson: string}} Matrix */
+/** @typedef {{show: string, heading: string, hint?: string, columns: number[], entries: MatrixEntry[][], notes?: string[]}} MatrixTable */
+/** @typedef {{title: string, answer: string, setting: string[], columns: MatrixColumn[], rows: MatrixRow[], tables: MatrixTable[],
+ * findings: string[], lesson: string}} Matrix */
 
 /** @type {Record<string, number[]>} by how many rows and columns a key moves */
 const MATRIX_MOVES = {ArrowUp: [-1, 0], ArrowDown: [1, 0], ArrowLeft: [0, -1], ArrowRight: [0, 1]};
@@ -112,7 +112,7 @@ function moveInMatrix(e) {
 }
 
 /**
- * Returns the table that answers one question.
+ * Returns the table of one kind of figure.
  * @param {Matrix} matrix
  * @param {MatrixTable} table
  * @param {HTMLElement} panel
@@ -128,7 +128,7 @@ function drawMatrixTable({columns, rows}, table, panel) {
     return make('tr', {}, make('th', {scope: 'row'}, label, make('small', {textContent: system})), ...entries);
   });
 
-  const caption = make('caption', {}, table.question, make('small', {textContent: table.hint || ''}));
+  const caption = make('caption', {}, table.heading, make('small', {textContent: table.hint || ''}));
   const el = make('table', {}, caption, make('thead', {}, head), make('tbody', {}, ...lines));
   el.dataset.show = table.show;
   return el;
@@ -141,16 +141,30 @@ function drawOpeningPanel() {
   return make('div', {className: 'cell-detail', ariaLive: 'polite', tabIndex: 0}, hint);
 }
 
+/**
+ * Returns the notes of a table, and the definitions of its cases.
+ * @param {Matrix} matrix
+ * @param {MatrixTable} table
+ */
+function drawDefinitions({columns}, table) {
+  const define = (/** @type {MatrixColumn} */ {label, name, title}) =>
+    make('span', {}, make('code', {textContent: `--case ${name}`}), ' ', make('b', {textContent: label}), ' ', title);
+  const notes = (table.notes || []).map(textContent => make('span', {textContent}));
+  return make('p', {}, ...notes, ...table.columns.map(k => define(columns[k])));
+}
+
 /** @param {Matrix} matrix */
 function drawComparison(matrix) {
   const panel = drawOpeningPanel();
   const tables = matrix.tables.map(table => drawMatrixTable(matrix, table, panel));
   return [
     make('h1', {textContent: matrix.title}),
+    make('p', {textContent: matrix.answer}),
     make('div', {className: 'matrix'}, make('div', {onkeydown: moveInMatrix}, ...tables), panel),
-    ...matrix.findings.map(textContent => make('p', {textContent})),
+    make('div', {className: 'definitions'}, ...matrix.tables.map(table => drawDefinitions(matrix, table))),
+    make('p', {}, ...matrix.findings.map(textContent => make('span', {className: 'finding', textContent}))),
     make('p', {className: 'notation', textContent: [...matrix.setting, matrix.lesson].join(' ')}),
-    offerCommand('mqsim run comparison comparison.split comparison.traffic'),
+    offerCommand('mqsim run comparison comparison.traffic'),
   ];
 }
 

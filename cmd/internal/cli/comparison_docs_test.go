@@ -77,7 +77,7 @@ func listCells(t *testing.T, m *report.Matrix) string {
 	return text
 }
 
-// The cell says 22 s. With seed 1, the master registers at once, and writes stop for half as long.
+// The cell has the availability of another seed. With seed 1, the master registers at once, and writes stop for half as long.
 func TestACellHasTheCauseOfItsWorstSeed(t *testing.T) {
 	testflag.Long(t)
 	m := composeComparison(t, "en")

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -68,19 +67,14 @@ func TestWorseOutcomesOfFurtherSeeds(t *testing.T) {
 	var further oneRun
 	further.print(t, args...)
 
-	shown, worse := composeComparison(t, "en"), map[string][]i18n.Text{}
-	en, zh := report.Matrices(further.file, "en")[0], report.Matrices(further.file, "zh")[0]
-	for n, table := range en.Tables {
-		for i, entries := range table.Entries {
-			for j, e := range entries {
-				var published report.MatrixEntry
-				isSameCase := func(k int) bool { return shown.Columns[k].Name == en.Columns[table.Columns[j]].Name }
-				if at := slices.IndexFunc(shown.Tables[n].Columns, isSameCase); at >= 0 {
-					published = shown.Tables[n].Entries[i][at]
-				}
-				if key := en.Columns[table.Columns[j]].Scenario + "/" + en.Rows[i].System; isWorse(e, published) {
-					worse[key] = append(worse[key], wordWorse(e, zh.Tables[n].Entries[i][j]))
-				}
+	runComparison(t)
+	worse := map[string][]i18n.Text{}
+	for _, show := range []result.Show{result.ShowDowntime, result.ShowLoss} {
+		published := indexEntries(comparisonRun.file, "en", show)
+		chinese := indexEntries(further.file, "zh", show)
+		for cell, e := range indexEntries(further.file, "en", show) {
+			if isWorse(e, published[cell]) {
+				worse[cell] = append(worse[cell], wordWorse(e, chinese[cell]))
 			}
 		}
 	}
@@ -91,10 +85,28 @@ func TestWorseOutcomesOfFurtherSeeds(t *testing.T) {
 	requireCurrent(t, worseFile, string(text)+"\n")
 }
 
-// stuckPart finds who is stuck, without the seconds for which all were down.
-var stuckPart = regexp.MustCompile(`(/ )?[a-z: ]*(until repair|did not recover)$`)
+// indexEntries returns the entries of one table by SCENARIO/SYSTEM. That of the losses has all failures, also those that show availability.
+func indexEntries(f *result.File, lang string, show result.Show) map[string]report.MatrixEntry {
+	own := *f
+	own.Scenarios = slices.Clone(f.Scenarios)
+	for i, s := range f.Scenarios {
+		if show == result.ShowLoss && s.Case.Show == result.ShowDowntime {
+			own.Scenarios[i].Case = new(*s.Case)
+			own.Scenarios[i].Case.Show = show
+		}
+	}
 
-// isWorse reports whether more seeds change what an entry tells: a loss at all, who is down, or half as long again.
+	s, entries := overview{report.Matrices(&own, lang)[0], lang}, map[string]report.MatrixEntry{}
+	table := s.findTable(show)
+	for i, row := range s.Rows {
+		for j, k := range table.Columns {
+			entries[s.Columns[k].Scenario+"/"+row.System] = table.Entries[i][j]
+		}
+	}
+	return entries
+}
+
+// isWorse reports whether more seeds change what an entry tells: a loss at all, a run that does not recover, or half as many late messages again.
 func isWorse(e, published report.MatrixEntry) bool {
 	switch e.Tone {
 	case "":
@@ -102,20 +114,19 @@ func isWorse(e, published report.MatrixEntry) bool {
 	case "lost":
 		return published.Value == 0
 	case "stuck":
-		return stuckPart.FindString(e.Text) != stuckPart.FindString(published.Text)
+		return published.Tone != "stuck"
 	}
-	return e.Value > published.Value/2*3 || hitsOnlySome(e) != hitsOnlySome(published)
-}
 
-// hitsOnlySome reports whether an entry says that all clients were down for less than 3 s, and some for longer.
-func hitsOnlySome(e report.MatrixEntry) bool {
-	all, _, isPartial := strings.Cut(e.Text, " / ")
-	return isPartial && slices.Contains([]string{"0", "1", "2"}, strings.TrimSuffix(all, " s"))
+	all := result.Int(100)
+	return all-e.Value > (all-published.Value)/2*3
 }
 
 func wordWorse(en, zh report.MatrixEntry) i18n.Text {
-	if en.Tone == "lost" {
+	switch en.Tone {
+	case "lost":
 		en.Text, zh.Text = en.Text+" lost or skipped", "丢失或漏消费 "+zh.Text+" 条"
+	case "short", "long":
+		en.Text, zh.Text = en.Text+" available", "可用率 "+zh.Text
 	}
 	return i18n.Text{
 		En: fmt.Sprintf("a further seed is worse: %s (--seed %d)", en.Text, en.Seed),

@@ -21,7 +21,7 @@ import (
 // comparisonRun runs the comparison for all tests that show its matrix.
 var comparisonRun oneRun
 
-// runComparison fills comparisonRun. The manual and the web UI show two cases more than the first command.
+// runComparison fills comparisonRun. The manual and the web UI show one case more than the first command.
 // .ci/run has just run that command, and names the file with its result in MQSIM_COMPARISON.
 func runComparison(t *testing.T) {
 	if comparisonRun.file != nil {
@@ -35,7 +35,7 @@ func runComparison(t *testing.T) {
 	} else {
 		first.print(t, "run", "comparison")
 	}
-	further.print(t, "run", "comparison.split", "comparison.traffic")
+	further.print(t, "run", "comparison.traffic")
 
 	first.file.Scenarios = append(first.file.Scenarios, further.file.Scenarios...)
 	first.file.Results = append(first.file.Results, further.file.Results...)

@@ -54,7 +54,7 @@ func plantOutage(side result.Side) func(*result.Result) {
 	}
 }
 
-const inTableOfLosses = `never arrive\?.* 2 `
+const inTableOfLosses = `messages lost or skipped.* 2 `
 
 var plantedHarms = map[result.ObjectionKind]plantedHarm{
 	"lost":      {plantMessages(result.Harm{Kind: result.HarmLost}), `messages (were )?lost|` + inTableOfLosses},

@@ -42,7 +42,7 @@ var tutorialClaims = []tutorialClaim{
 		excerpt: `(?s)\n\n(kafka[:：].*orders\.yaml:\d+\n)`,
 	},
 	{prints: []string{`kafka 0 0 20/s writes 2\d\b`, `request.timeout.ms=10000 in the`, `EXPECTATIONS 1 met`}}, // the partition lasts 20 s
-	{prints: []string{`isolated crash`, `Lost nothing`, `: mqsim run \S+ --case [^:]+$`}, excerpt: `(?s)(.*)`},
+	{prints: []string{`^No acknowledged message was lost`, `isolated crash`, `: mqsim run \S+ --case [^:]+$`}, excerpt: `(?s)(.*)`},
 	{prints: []string{`^REGRESSION`, `problems == 0 was \d+`, `producer.acks all -> 1`,
 		`kafka ✗ \d+ \(was 0\)`, `case isolated ✗ \d+ \(was 0\)`, `if a broker crashes, messages are lost`}},
 	{prints: []string{`^OK`, `judged by its expectations alone`}, excerpt: `(?s)\n\n(  brokers\n.*?(?:alone\.|判定。)\n)`},

@@ -72,7 +72,7 @@ func (b *tab) matrix() {
 		b.await("[data-cell]")
 		entries := indexEntries(m)
 		require.Len(t, strings.Split(b.texts("[data-cell]"), " | "), len(entries))
-		for _, text := range append(m.Findings, m.Lesson, m.Tables[0].Hint) {
+		for _, text := range append(m.Findings, m.Answer, m.Lesson, m.Tables[0].Hint, m.Tables[1].Notes[0], m.Columns[0].Title, "--case crash") {
 			require.Contains(t, b.texts("#comparison"), text)
 		}
 
@@ -103,7 +103,7 @@ func (b *tab) playCells() {
 	t, entries := b.t, indexEntries(readComparison(b.t).En)
 	b.openMatrix()
 	for name, back := range map[string]string{
-		"isolated/kafka-acks-1":      `history.back()`,
+		"split/kafka-acks-1":         `history.back()`,
 		"destroyed/rabbitmq-classic": `document.querySelector('#library').click()`,
 	} {
 		entry := entries[selectEntry("loss", name)]
