@@ -46,8 +46,9 @@ func (s overview) findTable(show result.Show) report.MatrixTable {
 	return s.Tables[slices.IndexFunc(s.Tables, func(x report.MatrixTable) bool { return x.Show == show })]
 }
 
+// isSafe follows the command's answer, which also counts the losses that have no column.
 func (s overview) isSafe(row int) bool {
-	return !slices.ContainsFunc(s.findTable(result.ShowLoss).Entries[row], func(e report.MatrixEntry) bool { return e.Value > 0 })
+	return regexp.MustCompile(regexp.QuoteMeta(s.Rows[row].Name()) + `[;.；。]`).MatchString(s.Answer) // one name can begin another
 }
 
 // nameBroker returns the broker of a row with the version of its first setup: "Kafka 4.4".
@@ -89,53 +90,54 @@ func readTables(page string) (tables [][][]string) {
 	return tables
 }
 
-// The stored picture has every row, column and cell that the command prints. It says "lost" for a number of messages, and of two
-// downtimes it has that of the last client.
+// The stored picture has every row that the command prints, with all its losses, its first availability and its throughput.
+// It says "lost" for a number of messages.
 func TestThePictureShowsWhatTheFirstCommandPrints(t *testing.T) {
 	testflag.Long(t)
 	for lang, suffix := range map[string]string{"en": "", "zh": ".zh-CN"} {
 		tables := readTables(runFirstCommand(t).print(t, "run", "comparison", "-f", "markdown", "--lang", lang))
 		require.Len(t, tables, 3)
-		waits, losses := tables[0], tables[1]
+		availabilities, losses := tables[0], tables[1]
 		prices := tables[2]
 
 		var drawn string
 		for _, text := range regexp.MustCompile(`>([^<]*)</text>`).FindAllStringSubmatch(read(repo.Path("docs/images/comparison.light"+suffix+".svg")), -1) {
 			drawn += html.UnescapeString(text[1])
 		}
-		plain := strings.NewReplacer(" ", "", "(", "", ")", "", "（", "", "）", "").Replace
+		plain := strings.NewReplacer(" ", "", "\n", "").Replace
 
-		for _, table := range tables {
-			require.Contains(t, plain(drawn), plain(strings.TrimSuffix(strings.Join(table[0], ""), "--systems")))
+		for _, titles := range []string{strings.Join(losses[0], ""), availabilities[0][1]} {
+			require.Contains(t, plain(drawn), plain(titles))
 		}
-		for i := 1; i < len(waits); i++ {
-			_, want, _ := strings.Cut(waits[i][0], " ") // the broker stands above its rows
+		for i := 1; i < len(losses); i++ {
+			_, want, _ := strings.Cut(losses[i][0], " ") // the broker stands above its rows
 			for _, count := range losses[i][1 : len(losses[i])-1] {
-				want += pictureWords[map[bool]string{true: "kept", false: "lost"}[count == "0"]].In(lang)
-			}
-
-			var last string
-			for _, both := range waits[i][1:] {
-				wait := regexp.MustCompile(`.* / `).ReplaceAllString(both, "")
-				if wait != last || strings.ContainsAny(wait, "0123456789") { // equal words share a cell
-					want += wait
+				word := "lost"
+				switch {
+				case count == "0":
+					word = "kept"
+				case strings.ContainsAny(count, ":："):
+					word = "simulated"
 				}
-				last = wait
+				want += pictureWords[word].In(lang)
 			}
-			require.Contains(t, plain(drawn), plain(want+prices[i][1]+prices[i][2]))
+			require.Contains(t, plain(drawn), plain(want+availabilities[i][1]+prices[i][2]))
 		}
 	}
 }
 
-func TestACellHasBothRatesIfLargeBatchesChangeItFivefold(t *testing.T) {
+func TestASetupHasBothRatesIfLargeBatchesChangeItFivefold(t *testing.T) {
 	testflag.Campaign(t)
 	var batched oneRun
 	batched.print(t, "run", "comparison.rate", "--set", "rocketmq-sync-2m2s.brokerGroups=1") // the column is for one master
 
-	for i, entries := range summarizeComparison(t, "en").findTable(result.ShowRate).Entries {
+	s := summarizeComparison(t, "en")
+	table := s.findTable(result.ShowRate)
+	for i, entries := range table.Entries {
 		e, r := entries[len(entries)-1], batched.file.Results[i]
 		rate := r.Metrics["sustainable_throughput"]
-		assert.Equal(t, rate > 5*e.Value || e.Value > 5*rate, e.Note != "", "%s: %s against %s", r.System, rate, e.Value)
+		hasBoth := strings.Contains(fmt.Sprint(table.Notes), s.Rows[i].Name()+" reaches")
+		assert.Equal(t, rate > 5*e.Value || e.Value > 5*rate, hasBoth, "%s: %s against %s", r.System, rate, e.Value)
 	}
 }
 
@@ -175,7 +177,7 @@ func TestThePictureCallsNoLosingSetupSafe(t *testing.T) {
 		}
 
 		for _, m := range []*report.Matrix{composeComparison(t, "en"), report.Matrices(onRequest.file, "en")[0]} {
-			assert.Regexp(t, `^Lost nothing in these runs: .*\b`+row.System+`(,|$)`, m.Findings[0])
+			assert.Regexp(t, `^No acknowledged message was lost|`+regexp.QuoteMeta(row.Name())+`[;.]`, m.Answer)
 		}
 
 		for _, name := range shownFailures {
@@ -190,19 +192,14 @@ func TestThePictureCallsNoLosingSetupSafe(t *testing.T) {
 
 func TestThePictureAgreesWithRealBrokers(t *testing.T) {
 	testflag.Long(t)
-	s := summarizeComparison(t, "en")
-	losses := s.findTable(result.ShowLoss)
-
-	var onlySimulated []string
-	for i, row := range s.Rows {
-		for j, k := range losses.Columns {
-			cell := s.Columns[k].Name + "/" + row.System
-			simulated, measured := losses.Entries[i][j].Value > 0, lostOnRealBrokers(t, s.Columns[k].Name, row.System)
-			assert.False(t, measured && !simulated, "%s says kept", cell)
-			if simulated && !measured {
-				onlySimulated = append(onlySimulated, cell)
-			}
+	var marked []string
+	for cell, e := range indexEntries(runFirstCommand(t).file, "en", result.ShowLoss) {
+		name, system, _ := strings.Cut(strings.TrimPrefix(cell, "comparison."), "/")
+		isRare := system == "kafka-acks-1" && (name == "crash" || name == "rolling") // docs/comparison.md states it, and neither has a column
+		assert.False(t, lostOnRealBrokers(t, name, system) && e.Value == 0 && !isRare, "%s says kept", cell)
+		if e.Note != "" {
+			marked = append(marked, name+"/"+system)
 		}
 	}
-	require.Equal(t, []string{"blackout/rocketmq-dledger", "blackout/rocketmq-failover"}, onlySimulated, "docs/comparison.md names them")
+	require.ElementsMatch(t, []string{"blackout/rocketmq-dledger", "blackout/rocketmq-failover"}, marked, "docs/comparison.md names them")
 }

@@ -18,8 +18,11 @@ import (
 	"github.com/mqsim/mqsim/runner"
 )
 
-// shownExcerpt finds the code block with an excerpt of a report.
-var shownExcerpt = regexp.MustCompile("(?s)```text\n(kafka-acks-all[:：].*?\n)```")
+// shownScenario finds the scenario of a README, and shownExcerpt the excerpt of its report.
+var (
+	shownScenario = regexp.MustCompile("(?s)```yaml\n(.*?\n)```")
+	shownExcerpt  = regexp.MustCompile("(?s)```text\n(.*?\n)```")
+)
 
 // oneRun is an engine that simulates only for its first command. Later commands, which may differ in how they print, get
 // the same results.
@@ -47,24 +50,23 @@ func (e *oneRun) print(t *testing.T, args ...string) string {
 // failoverRun runs that scenario for all tests that read its report.
 var failoverRun oneRun
 
-// The READMEs show the real output of a cell of their picture for one seed, and the range of its seeds.
+// The READMEs show a scenario, and its real report without the last paragraph, which has the expectations and further commands.
 func TestShownReportIsTodays(t *testing.T) {
 	testflag.Long(t)
-	const command = "run comparison --case blackout --systems kafka-acks-all"
-	var cell, seeds oneRun
-	lost := regexp.MustCompile(`kafka-acks-all +(\d+)–(\d+) `).FindStringSubmatch(seeds.print(t, strings.Fields(command)...))
-	require.NotNil(t, lost)
-	require.Contains(t, read(repo.Path("README.md")), lost[1]+" to "+lost[2])
-	require.Contains(t, read(repo.Path("README.zh-CN.md")), lost[1]+" 至 "+lost[2])
+	scenario := shownScenario.FindStringSubmatch(read(repo.Path("README.md")))[1]
+	pages := map[string]string{"en": repo.Path("README.md"), "zh": repo.Path("README.zh-CN.md")}
+	t.Chdir(t.TempDir())
+	require.NoError(t, os.WriteFile("orders.yaml", []byte(scenario), 0o600))
 
-	for lang, suffix := range map[string]string{"en": ".md", "zh": ".zh-CN.md"} {
-		require.Contains(t, read(repo.Path("README"+suffix)), "`mqsim "+command+" --other-seeds 0`")
+	orders := oneRun{code: codeFail}
+	for lang, page := range pages {
+		require.Contains(t, read(page), scenario)
+		require.Contains(t, read(page), "`mqsim run orders.yaml`")
 
-		paragraphs := strings.Split(cell.print(t, strings.Fields(command+" --other-seeds 0 --lang "+lang)...), "\n\n")
-		explanation, reruns := paragraphs[2], paragraphs[3]
-		causes := regexp.MustCompile(`(?m)^  \d+–\d+ s `).FindAllStringIndex(explanation, -1) // that of the loss is the last
-		excerpt := explanation[:causes[0][0]] + "  ...\n" + explanation[causes[len(causes)-1][0]:] + "\n\n" + reruns + "\n"
-		requireShown(t, repo.Path("README"+suffix), shownExcerpt, excerpt)
+		text := orders.print(t, "run", "orders.yaml", "--lang", lang)
+		require.Contains(t, text, "acks=all", "the READMEs promise a tested fix")
+		excerpt, _, _ := strings.CutLast(text, "\n\n")
+		requireShown(t, page, shownExcerpt, excerpt+"\n")
 	}
 }
 
@@ -107,7 +109,7 @@ func TestReadmesAgree(t *testing.T) {
 	for _, page := range []string{"README.md", "README.zh-CN.md"} {
 		text, err := os.ReadFile(repo.Path(page))
 		require.NoError(t, err)
-		text = shownExcerpt.ReplaceAll(text, nil)
+		text = shownScenario.ReplaceAll(shownExcerpt.ReplaceAll(text, nil), nil)
 		for _, block := range regexp.MustCompile("(?s)\n```(?:go)?\n(.*?)\n```").FindAllStringSubmatch(string(text), -1) {
 			for line := range strings.Lines(block[1]) {
 				command, _, _ := strings.Cut(line, " #")
