@@ -49,18 +49,14 @@ func (g *gauge) countLag() []int64 {
 	return lag
 }
 
-// add lets a message wait for a group: from its ack until the group first receives it or one of the same partition that was
-// acknowledged later, so that a lost message stops waiting once the group has passed it. Calls come in order of the acks.
+// add lets a message wait for a group: from its ack until the group first receives it. One that never arrives stops waiting once
+// the group has passed it, by receiving one of the same partition that was acknowledged later. Calls come in order of the acks.
 func (c *lagCounter) add(group int, id sim.MsgID, s *workload.Send, acked *finger) {
-	got := c.h.Received(group, id)
-	until, part := never, uint32(0)
-	if got == 0 {
-		part = c.partOf(id, s)
-	} else {
-		until, part = c.h.Deliveries[got-1].At, c.h.Deliveries[got-1].Part
-	}
-	if part != workload.NoPart {
-		until = min(until, c.findPassing(c.slot(group, part), s.Done, got))
+	until := never
+	if got := c.h.Received(group, id); got > 0 {
+		until = c.h.Deliveries[got-1].At
+	} else if part := c.partOf(id, s); part != workload.NoPart {
+		until = c.findPassing(c.slot(group, part), s.Done)
 	}
 	if left := c.h.Groups[group].Until; left > 0 {
 		until = min(until, left)
@@ -74,17 +70,11 @@ func (c *lagCounter) add(group int, id sim.MsgID, s *workload.Send, acked *finge
 	}
 }
 
-// findPassing returns when a group first received a message of a partition that was acknowledged after ack. It is never if it
-// did not, or if the message itself, in delivery got, came first.
-func (c *lagCounter) findPassing(slot int, ack sim.Time, got int) sim.Time {
+// findPassing returns when a group first received a message of a partition that was acknowledged after ack. It is never if it did not.
+func (c *lagCounter) findPassing(slot int, ack sim.Time) sim.Time {
 	passings, next := c.progress[slot].passings, &c.next[slot]
 	for ; *next < len(passings); *next++ {
-		k := int(passings[*next])
-		if k == got-1 {
-			*next++
-			return never
-		}
-		if d := &c.h.Deliveries[k]; c.h.Send(d.ID).Done > ack {
+		if d := &c.h.Deliveries[passings[*next]]; c.h.Send(d.ID).Done > ack {
 			return d.At
 		}
 	}
