@@ -55,17 +55,18 @@ func (l *lag) growth(start sim.Time) (g growth) {
 		f := l.flows[k]
 		down := slices.DeleteFunc(l.downtime(k), func(x span) bool { return x.From > l.from }) // these did not start the backlog
 		for _, a := range f.arriving(onset, l.to) {
-			stalled := slices.ContainsFunc(down, func(x span) bool { return x.From <= a.at && a.at <= x.To })
+			// A message that was due during downtime would have waited for its end, even if its send had not been held up.
+			stalled := slices.ContainsFunc(down, func(x span) bool { return x.From <= a.at && a.due <= x.To })
 			var counter *int
 			switch {
 			case a.initial:
 				counter = &g.initial
 			case a.at < start:
 				counter = &g.early
-			case a.at-a.due > l.ev.SLO:
-				counter = &g.heldUp
 			case stalled:
 				counter = &g.down
+			case a.at-a.due > l.ev.SLO:
+				counter = &g.heldUp
 			default:
 				g.steady = append(g.steady, step{a.at, 1})
 				continue

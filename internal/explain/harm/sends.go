@@ -248,6 +248,10 @@ func (q *inquiry) lostWithServer(s *badSend, observed blocker.Cause) blocker.Cau
 		return silent.Because(q.unreachable(nil, master, from, from+inFlight))
 	case absent(observed.Kind) || observed.Kind == blocker.Undetected:
 		return q.sentToDeadHost(s, observed.Host)
+	case observed.Kind == blocker.SlowNetwork || observed.Kind == blocker.DiskSlow: // these alone would only have delayed it
+		if e := q.firstDeath(q.brokersOf(s.part), done-inFlight, done); e != nil {
+			return ruleStillWaiting.Because(observed, death(e))
+		}
 	}
 	return blocker.Cause{}
 }
