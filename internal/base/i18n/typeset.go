@@ -12,6 +12,8 @@ var (
 //
 //mqsim:typography it only moves spaces
 func Typeset(t Text) Text {
-	t.Zh = missingSpace.ReplaceAllString(needlessSpace.ReplaceAllString(t.Zh, "$1$2"), "$1$3 $2$4")
+	for range 2 { // matches do not overlap, and a word of one character has two neighbours
+		t.Zh = missingSpace.ReplaceAllString(needlessSpace.ReplaceAllString(t.Zh, "$1$2"), "$1$3 $2$4")
+	}
 	return t
 }
