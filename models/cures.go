@@ -67,6 +67,7 @@ type Curer interface {
 // Groups of metrics for Cure.Against.
 var (
 	AgainstLoss     = []string{"lost"}
+	AgainstSplit    = []string{"problems"} // a cluster that does not recover has no other metric
 	AgainstWrites   = []string{"write_downtime", "failed_sends", "write_availability"}
 	AgainstReads    = []string{"read_downtime", "read_availability", "peak_lag"}
 	AgainstDowntime = []string{"write_downtime", "read_downtime", "failed_sends", "write_availability"}

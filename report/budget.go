@@ -3,6 +3,7 @@ package report
 import (
 	"strings"
 
+	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/result"
 )
@@ -99,3 +100,9 @@ func (t *table) gapLines(r *result.Result) (lines []string) {
 	}
 	return lines
 }
+
+// incidentKinds has the label of each kind of incident, the worst first.
+var incidentKinds = []struct {
+	kind  result.IncidentKind
+	label i18n.Msg
+}{{result.Down, labelDown}, {result.Degraded, labelDegraded}, {result.Lagging, labelLagging}}

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -20,12 +21,15 @@ func (t *table) command() string {
 	}
 	args := t.s.run()
 	seeds, systems := t.s.seeds, t.systemNames()
+	if len(seeds) == 1 && slices.ContainsFunc(t.s.systems, (*system).showsWorstSeed) { // --seed would show that one instead
+		seeds = nil
+	}
 	if failed := t.s.failed(); failed != nil && t.f.Vary == nil {
 		seeds, systems = []uint64{failed.Seed}, t.s.needed(failed)
 	}
 	if t.s.systems[0].runs[0].TraceHash == RealRun {
 		args[1] = "verify"
-	} else {
+	} else if len(seeds) > 0 {
 		args = append(args, seedArguments(seeds)...)
 	}
 	if len(systems) < len(t.systemNames()) || len(t.f.Systems) > 0 {
@@ -74,10 +78,10 @@ func (t *table) systemNames() (names []string) {
 	return slices.Compact(names)
 }
 
-// failed is the first run that did not pass, which may be that of another seed; nil if all did.
+// failed is the first run that did not pass, and the shown one if that did not; nil if all did.
 func (s *section) failed() *result.Result {
 	for _, y := range s.systems {
-		for _, r := range slices.Concat(y.runs, y.otherSeeds()) {
+		for _, r := range slices.Concat([]*result.Result{cmp.Or(shownRun(y), y.runs[0])}, y.runs, y.otherSeeds()) {
 			if r.Verdict != result.Pass {
 				return r
 			}
@@ -140,7 +144,7 @@ func (t *table) application() string {
 		return n
 	}
 	sum := func(metric string) string {
-		return t.markBound(row{system: &system{runs: runs}}, metric) + plainNumber(total(metric), 0)
+		return t.markBound(runs, metric) + plainNumber(total(metric), 0)
 	}
 	return t.in(i18n.Pluralf(int64(total("acked")/result.Int(1)),
 		"From the application's point of view: %s message acknowledged, %s lost; %s delivered, %s of them twice and %s out of order.",

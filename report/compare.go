@@ -1,11 +1,11 @@
 package report
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/advice/migration"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/result"
 )
@@ -13,7 +13,7 @@ import (
 // remarks are what a reader has to know beside the table: how the systems rank over several seeds, the objections
 // that have no column, and what was not delivered.
 func (t *table) remarks() []string {
-	all := slices.Concat([]string{t.ranking()}, t.bySystem(t.remarkOnObjections), t.withheld())
+	all := append([]string{t.ranking()}, t.withheld()...)
 	return slices.DeleteFunc(all, func(s string) bool { return s == "" })
 }
 
@@ -24,7 +24,7 @@ type cluster struct {
 }
 
 func (y *system) writeDowntime() stat {
-	return y.over(downtimeOf(result.WriteSide))
+	return y.over(columnOfTable("write_downtime"))
 }
 
 // clusters groups systems by their write downtime, the shortest first.
@@ -36,7 +36,7 @@ func clusters(systems []*system) []cluster {
 		s := y.writeDowntime()
 		if last := len(out) - 1; last >= 0 && s.min.Cmp(out[last].max) <= 0 {
 			out[last].names = append(out[last].names, unbroken(y.name))
-			out[last].max = latest(out[last].max, s.max)
+			out[last].max = max(out[last].max, s.max)
 			continue
 		}
 		out = append(out, cluster{[]string{unbroken(y.name)}, s.min, s.max})
@@ -82,7 +82,7 @@ func (t *table) caveats() (lines []string) {
 	var texts []result.Text
 	systems := map[result.Text][]string{}
 	for _, y := range t.s.systems {
-		for _, text := range y.runs[0].Caveats {
+		for _, text := range cmp.Or(shownRun(y), y.runs[0]).Caveats {
 			if systems[text] == nil {
 				texts = append(texts, text)
 			}
@@ -91,9 +91,6 @@ func (t *table) caveats() (lines []string) {
 	}
 	for _, text := range texts {
 		lines = append(lines, t.say("Note on %s: %s.", strings.Join(systems[text], ", "), t.in(text)))
-	}
-	if t.showsMigration() {
-		lines = append(lines, t.say(migration.Caveat))
 	}
 	return lines
 }

@@ -17,7 +17,7 @@ type check struct {
 	result.Expectation
 	system string
 	failed []uint64 // seeds
-	// actual is what the first failing run saw, else the first run.
+	// actual is what the shown run saw, unless only another one failed.
 	actual string
 	owner  *system
 }
@@ -86,7 +86,7 @@ func (s *section) checks() (all []*check) {
 }
 
 func (y *system) checks() (all []*check) {
-	for _, r := range y.everySeed {
+	for _, r := range y.listShownFirst() {
 		for _, e := range r.Expectations {
 			i := slices.IndexFunc(all, func(c *check) bool { return c.IsSame(e) })
 			if i < 0 {
@@ -176,7 +176,7 @@ func (t *table) failureText(c *check) string {
 func (t *table) actual(c *check) string {
 	value, seeds := t.explainValue(c), len(c.owner.everySeed)
 	switch {
-	case len(t.s.seeds) > 1 || c.failed[0] != t.s.seeds[0]:
+	case len(t.s.seeds) > 1 || c.failed[0] != shownRun(c.owner).Seed:
 		return t.say("was %s with seed %d, fails with %d of %d seeds", value, c.failed[0], len(c.failed), seeds)
 	case seeds > 1:
 		return t.say("was %s, fails with %d of %d seeds", value, len(c.failed), seeds)

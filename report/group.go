@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/result"
@@ -25,6 +26,8 @@ type system struct {
 	runs    []*result.Result // by seed
 	// everySeed has the valid ones of these, followed by the other seeds of a single run.
 	everySeed []*result.Result
+	shown     *result.Result   // see shownRun
+	summary   *summary.Summary // see summarize
 }
 
 // sections sorts the results by scenario and system, each in order of first appearance.
@@ -130,22 +133,32 @@ func statOf(all []result.Number) stat {
 
 func (s stat) spread() bool { return s.n > 1 && s.min != s.max }
 
-// shownRun is the run of a system whose timeline a report tells: the first that failed, otherwise the one with the
-// most lost messages, otherwise the one with the longest downtime.
+// shownRun is the run of a system that a report shows and explains, or nil if none is valid. It is the worst of its seeds, unless one
+// seed was asked for, or the result has causes only for that.
 func shownRun(y *system) *result.Result {
-	valid := y.valid()
-	if i := slices.IndexFunc(valid, func(r *result.Result) bool { return r.Verdict == result.Fail }); i >= 0 {
-		return valid[i]
+	if y.shown == nil && len(y.everySeed) > 0 {
+		y.shown = impact.FindWorstRun(y.valid()).Shown()
 	}
-	if len(valid) == 0 {
+	return y.shown
+}
+
+// showsWorstSeed reports whether the shown run was chosen from several.
+func (y *system) showsWorstSeed() bool {
+	return len(y.runs) > 1 || (y.runs[0].Spread != nil && y.runs[0].Spread.Worst != nil)
+}
+
+// columnOfTable returns the figure in a column of the table of results.
+func columnOfTable(key string) figureOf {
+	return func(r *result.Result) (result.Number, bool) {
+		v, ok := summary.ReadRun(r)[key]
+		return v.Number, ok
+	}
+}
+
+// listShownFirst returns the runs of every seed, the shown one first.
+func (y *system) listShownFirst() []*result.Result {
+	if len(y.everySeed) == 0 {
 		return nil
 	}
-	downtime := func(r *result.Result) result.Number {
-		write, _ := downtimeOf(result.WriteSide)(r)
-		read, _ := downtimeOf(result.ReadSide)(r)
-		return max(write, read)
-	}
-	return slices.MaxFunc(valid, func(a, b *result.Result) int {
-		return cmp.Or(a.Metrics["lost"].Cmp(b.Metrics["lost"]), downtime(a).Cmp(downtime(b)))
-	})
+	return sliceutil.AppendNew([]*result.Result{shownRun(y)}, y.everySeed...)
 }

@@ -49,15 +49,15 @@ type htmlLegend struct{ Class, Text string }
 
 type htmlSection struct {
 	Name, Title, Verdict, VerdictWord, Lesson, Losses, Command string
-	Alarms, Failures, Notes, ThroughputNotes                   []string
+	Alarms, Failures, Notes, ThroughputNotes, RerunNotes       []string
 	WhatIf                                                     string
-	Setting                                                    []string
+	Answer, Setting                                            []string
 	SeedWarnings                                               []string
 	Blocks                                                     []block
 	ChartNote                                                  string
 	Unfolded                                                   bool
 	Curves                                                     []template.HTML
-	Results, Performance, Throughput                           htmlGrid
+	Results, Reruns, Performance, Throughput                   htmlGrid
 	Whys                                                       []htmlWhy
 	Checks                                                     []htmlCheck
 	Systems                                                    []htmlSystem
@@ -88,8 +88,10 @@ type htmlCell struct {
 }
 
 type htmlRow struct {
-	Medians bool
-	Cells   []htmlCell
+	Cells []htmlCell
+	// Below has the texts that follow the row.
+	Below    []string
+	IsChange bool
 }
 
 type htmlCheck struct {
@@ -148,7 +150,7 @@ func (t *htmlTable) section() htmlSection {
 		Name: t.s.Name, Title: t.join(colon, t.s.Name, t.in(t.s.Title)), Losses: t.summarizeObjections(), Setting: releasedAll(t.setting()), Unfolded: t.o.detailed(),
 		End: t.end.String(), Command: t.command(), WhatIf: t.whatIf(),
 		Verdict: string(t.s.verdict()), VerdictWord: t.say(verdictLabels[t.s.verdict()]),
-		Results: t.resultsGrid(), Performance: t.grid(t.performanceMeasures()), Checks: t.checkRows(),
+		Answer: releasedAll(t.answer()), Results: t.grid(t.results()), Performance: t.grid(t.performanceMeasures()), Checks: t.checkRows(),
 	}
 	if t.s.verdict() == result.Pass && t.suffered() {
 		s.Verdict = "met" // not green: the expectations may be that things go wrong
@@ -169,6 +171,7 @@ func (t *htmlTable) section() htmlSection {
 	}
 	s.Lesson, s.SeedWarnings = t.ownLesson(), releasedAll(t.bySystem(t.seedWarnings))
 	s.Notes, s.Blocks = releasedAll(append(t.remarks(), t.caveats()...)), t.blocks(false)
+	s.Reruns, s.RerunNotes = t.rerunsGrid(), releasedAll(t.noteReruns())
 	for _, r := range t.rules() {
 		why := htmlWhy{Text: t.in(r.why.Text), Source: r.why.Source}
 		if len(t.s.systems) > 1 {
@@ -203,11 +206,12 @@ func releasedAll(lines []string) []string {
 	return lines
 }
 
-func (t *htmlTable) resultsGrid() htmlGrid {
-	rows := t.s.rows()
-	g := t.grid(t.measures(rows))
-	for i, y := range rows {
-		g.Rows[i].Medians = y.medians
+func (t *htmlTable) rerunsGrid() (g htmlGrid) {
+	if rows := t.listRerunRows(); len(rows) > 0 {
+		g = t.grid(t.measureReruns(rows))
+		for i, row := range rows {
+			g.Rows[i].Below, g.Rows[i].IsChange = releasedAll(row.below), row.isChange
+		}
 	}
 	return g
 }

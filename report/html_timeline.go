@@ -384,16 +384,9 @@ func roleClass(host, role string) string {
 	return "r-other"
 }
 
-// ticks are some six round times on the axis, with its ends.
+// ticks label the axis, with its ends.
 func ticks(end result.Number) (out []htmlTick) {
-	step := result.Int(1)
-	for _, n := range []int64{1, 2, 5, 10, 15, 20, 30, 60, 120, 300, 600, 1200, 3600, 7200, 14400} {
-		step = result.Int(n)
-		if end <= 6*step {
-			break
-		}
-	}
-	for at := result.Number(0); at < end-end/8; at += step { // leaves room for the last label on a phone
+	for _, at := range listTicks(end) {
 		out = append(out, htmlTick{share(at, end), seconds(at)})
 	}
 	return append(out, htmlTick{"100", seconds(end) + " s"})

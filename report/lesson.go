@@ -7,6 +7,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/internal/base/shell"
+	"github.com/mqsim/mqsim/internal/explain/summary"
 )
 
 // maxLessonLines is how many lines of a terminal report a lesson may take.
@@ -26,7 +27,7 @@ func (t *table) ownLesson() string {
 	switch {
 	case text == "" || len(t.f.Set) > 0 || t.f.Vary != nil:
 		return ""
-	case slices.ContainsFunc(t.s.systems, (*system).hasNewLoss):
+	case slices.ContainsFunc(t.s.systems, (*system).losesOnlyWithOtherSeeds):
 		return t.say("With seed %d: %s", t.s.seeds[0], text)
 	}
 	return text
@@ -73,4 +74,13 @@ func (t *table) printSeeAlso() {
 		title = ""
 	}
 	t.line(t.st.paint(faint, t.say(labelSeeAlso)), command, t.st.paint(faint, title))
+}
+
+// losesOnlyWithOtherSeeds reports whether the scenario's own seed lacks the largest loss of a system.
+func (y *system) losesOnlyWithOtherSeeds() bool {
+	if len(y.otherSeeds()) == 0 {
+		return false
+	}
+	_, _, isNew := summary.DescribeLoss(summary.System{Chosen: y.runs[0], Runs: y.everySeed})
+	return isNew
 }

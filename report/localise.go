@@ -32,6 +32,7 @@ func (l language) localisedResult(r result.Result) *result.Result {
 	if r.Spread != nil {
 		spread := *r.Spread
 		spread.Runs = edited(spread.Runs, inLanguage)
+		spread.Others = sliceutil.Map(spread.Others, func(other *result.Result) *result.Result { return l.localisedResult(*other) })
 		r.Spread = &spread
 	}
 	return &r

@@ -61,9 +61,6 @@ var markdownFormat = format{
 	},
 }
 
-// markdownCells is the length of a strip in a Markdown table.
-const markdownCells = 24
-
 // markdown renders one section as the terminal does: the results, then each system. What failed comes first, and
 // details are folded.
 func (t *table) markdown() {
@@ -72,16 +69,15 @@ func (t *table) markdown() {
 	for _, text := range t.setting() {
 		t.markdownParagraph(text)
 	}
-	if text := t.summarizeObjections(); text != "" {
+	for _, text := range t.answer() {
 		t.line()
-		t.line("**", layout.Escape(text), "**")
+		t.line("**", escaped(text), "**")
 	}
 	urgent := t.s.verdict() != result.Pass || len(t.alarms()) > 0
 	if urgent {
 		t.markdownChecks()
 	}
-	rows := t.s.rows()
-	t.markdownTable(append(t.splitBySide(t.measures(rows)), t.drawStrips(rows, markdownCells)...))
+	t.markdownTable(t.results())
 	for _, text := range t.remarks() {
 		t.markdownParagraph(text)
 	}
@@ -91,9 +87,16 @@ func (t *table) markdown() {
 			t.markdownParagraph(text)
 		}
 	}
+	if strips := t.drawStrips(Options{}.columns()); len(strips) > 0 {
+		t.line()
+		for _, line := range strips { // no name of a system can end an indented block, as it could a fence
+			t.line("    ", line)
+		}
+	}
 	for _, b := range t.blocks(false) {
 		t.markdownBlock(b)
 	}
+	t.markdownReruns()
 	for _, text := range t.caveats() {
 		t.markdownParagraph(text)
 	}
@@ -192,15 +195,13 @@ func (t *table) unfolded() string {
 
 func (t *table) markdownBlock(b block) {
 	t.line()
-	t.line(t.join(colon, "**"+layout.Escape(b.Name)+"**", escaped(b.Heading)))
-	t.markdownParagraph(b.Setup)
+	t.line(t.join(colon, t.join(brackets, "**"+layout.Escape(b.Name)+"**", escaped(b.Seed)), escaped(b.Setup)))
 	if len(b.Lines) > 0 {
 		t.line()
 	}
 	for _, l := range b.Lines {
 		t.line("- ", escaped(t.join(colon, l.Figure, l.Text)))
 	}
-	t.markdownReruns(b.Reruns)
 }
 
 // markdownAccount is a list of what happened to one system.
@@ -228,25 +229,17 @@ func (t *table) markdownAccount(a *account) {
 func (t *table) markdownTable(all []measure) {
 	g := &layout.Table{}
 	for _, m := range all {
-		g.Columns = append(g.Columns, column{Title: m.quote(m.Title), Right: m.Right})
+		g.Columns = append(g.Columns, column{Title: layout.Escape(m.Title), Right: m.Right})
 	}
 	for _, cells := range byRow(all) {
 		var texts []string
-		for i, c := range cells {
-			texts = append(texts, all[i].quote(c.text))
+		for _, c := range cells {
+			texts = append(texts, layout.Escape(c.text))
 		}
 		g.Rows = append(g.Rows, layout.Row(texts...))
 	}
 	t.line()
 	_ = g.Markdown(t) // the page remembers its first error
-}
-
-// quote returns a text of the column as Markdown.
-func (m measure) quote(text string) string {
-	if m.isDrawn && text != "" {
-		return layout.Code(text)
-	}
-	return layout.Escape(text)
 }
 
 func (t *table) markdownChecks() {

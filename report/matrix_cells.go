@@ -3,7 +3,6 @@ package report
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/explain/summary"
@@ -15,29 +14,29 @@ import (
 // outcome is the worst that one system suffered in one case, with any seed.
 type outcome struct {
 	*system
-	// leastAvailable is the seed behind the cell of availability, and service is its worse side.
-	leastAvailable *result.Result
-	service        result.Service
-	undelivered    int64
-	price          price
-	objections     []objection
+	// worst is the seed behind the cell of availability, and service is its worse side.
+	worst       *result.Result
+	service     result.Service
+	undelivered int64
+	price       price
+	objections  []objection
 	// seeds has the seed behind the figure of each table.
 	seeds map[result.Show]uint64
 }
 
 func measureOutcome(y *system, show result.Show) *outcome {
-	runs := slices.Concat(y.everySeed, y.runs[0].Spread.Explained()) // only these other seeds have the reasons of their incidents
+	runs := y.everySeed
 	if len(runs) == 0 {
 		runs = []*result.Result{{Seed: y.runs[0].Seed}} // an invalid run has no figures
 	}
 
-	worst := impact.FindLeastAvailable(runs)
+	worst := impact.FindWorstRun(runs)
 	lossiest := slices.MaxFunc(runs, func(a, b *result.Result) int {
 		return cmp.Compare(impact.CountUndelivered(a), impact.CountUndelivered(b))
 	})
 	p := measurePrice(runs, show)
 	return &outcome{
-		system: y, leastAvailable: worst, service: impact.MeasureWorseSide(worst), undelivered: impact.CountUndelivered(lossiest), price: p,
+		system: y, worst: worst, service: impact.MeasureWorseSide(worst), undelivered: impact.CountUndelivered(lossiest), price: p,
 		objections: y.listObjections(),
 		seeds:      map[result.Show]uint64{result.ShowDowntime: worst.Seed, result.ShowLoss: lossiest.Seed, result.ShowRate: p.seed},
 	}
@@ -59,49 +58,40 @@ func (o *outcome) findFailure() *result.Result {
 	return nil
 }
 
+// composeCell gives a cell the ranges of its figures, and the causes of the run that its own report shows.
 func (t *table) composeCell(o *outcome) *MatrixCell {
-	c := &MatrixCell{Seed: o.seeds[selectTable(t.s.Case.Show)]}
 	if len(o.everySeed) == 0 {
-		return c
+		return &MatrixCell{Seed: o.runs[0].Seed}
 	}
 
-	told := summary.Compose(o.allSeeds())
-	ranges := t.listHarmRanges(o)
-	c.Causes = t.wordLines(told.Losses)
-	if o.undelivered > 0 {
-		c.Seed = o.seeds[result.ShowLoss]
+	told, rows := o.summarize(), summary.ListRows(o.everySeed)
+	c := &MatrixCell{Seed: shownRun(o.system).Seed, Causes: t.wordLines(told.Losses)}
+	var ranges []string
+	for _, column := range summary.Columns {
+		if t.isInCell(column, rows) {
+			ranges = append(ranges, t.say(column.Name)+" "+column.WordRange(rows))
+		}
 	}
 
 	switch selectTable(t.s.Case.Show) {
 	case result.ShowRate:
 		ranges, c.Causes = append(ranges, t.rangeText(o.price.stat, t.selectFormat(o.price.show))), append(c.Causes, t.explainPrice(o)...)
 	case result.ShowDowntime:
-		for _, side := range sides {
-			lines := strings.SplitN(t.serviceCell(row{system: o.system}, side).text, "\n", 2)
-			ranges = append(ranges, t.say(sideLabels[side])+" "+t.join(brackets, lines...))
-		}
-		for _, r := range o.runs[0].Spread.Explained() {
-			if r.Seed == o.seeds[result.ShowDowntime] { // the cell has the figure of this seed, so it needs its causes
-				told = summary.Compose(summary.System{Chosen: r, Runs: []*result.Result{r}})
-			}
-		}
-		c.Causes = append(c.Causes, t.wordLines(told.LongestWaits)...)
+		c.Causes = append(c.Causes, t.wordLines(told.Waits)...)
 	}
-
-	c.Range = released(strings.ReplaceAll(t.join(semicolon, ranges...), "\n", ", "))
+	c.Range = released(t.join(semicolon, ranges...))
 	return c
 }
 
-// listHarmRanges includes failed sends, because downtime alone does not tell a client that waits from one that fails.
-func (t *table) listHarmRanges(o *outcome) (list []string) {
-	for i := range harmColumns {
-		column := &harmColumns[i]
-		asked := column.Harm == result.HarmLost && t.s.Case.Show == result.ShowLoss
-		if asked || (column.Rank <= impact.RankFailed && collect(o.everySeed, column.count).max > 0) {
-			list = append(list, t.oneLine(t.say(column.title))+" "+t.harmCell(row{system: o.system}, column).text)
-		}
+// isInCell reports whether the details of a cell have a figure. Downtime alone does not tell a client that waits from one whose sends fail.
+func (t *table) isInCell(c summary.Column, rows []summary.Row) bool {
+	switch {
+	case c.Group == summary.GroupAvailability || c.Group == summary.GroupDowntime:
+		return t.s.Case.Show == result.ShowDowntime && rows[0].Has(c.Key)
+	case c.Key == "lost" && t.s.Case.Show == result.ShowLoss:
+		return true
 	}
-	return list
+	return c.IsGrave() && slices.Max(c.ListValues(rows)) > 0
 }
 
 func (t *table) wordLines(lines []result.BlockLine) (list []string) {

@@ -119,7 +119,7 @@ func (t *table) wordAvailabilityEntry(o *outcome) MatrixEntry {
 	switch {
 	case o.service.Unrecovered:
 		return MatrixEntry{Text: t.say(labelUnrecovered), Tone: toneStuck}
-	case !impact.HasAvailability(o.leastAvailable):
+	case !impact.HasAvailability(o.worst, result.WriteSide) && !impact.HasAvailability(o.worst, result.ReadSide):
 		return MatrixEntry{Text: "-"}
 	}
 

@@ -18,12 +18,7 @@ type objection struct {
 
 // listObjections returns the objections of all seeds, each once: from the shown run, or else from the first that has it.
 func (y *system) listObjections() (list []objection) {
-	shown := shownRun(y)
-	if shown == nil {
-		return nil
-	}
-
-	for _, r := range append([]*result.Result{shown}, y.everySeed...) {
+	for _, r := range y.listShownFirst() {
 		earlier := list
 		for _, o := range impact.Objections(r) {
 			if !slices.ContainsFunc(earlier, func(e objection) bool { return e.Kind == o.Kind && e.Name == o.Name }) {
@@ -78,23 +73,13 @@ func (t *table) remarkOnObjections(y *system) (lines []string) {
 	return lines
 }
 
-// isToldElsewhere reports whether an alarm, the block, the timeline or a column has an objection.
+// isToldElsewhere reports whether an alarm, the answer, the timeline or a column has an objection.
 func (t *table) isToldElsewhere(y *system, o objection) bool {
-	isOpenInBlock := func(side result.Side) bool {
-		longest := impact.FindLongest(o.run, side, result.Down)
-		if o.run != shownRun(y) || side == result.WriteSide {
-			longest = impact.FindOpen(o.run, side)
-		}
-		return o.run.Ledger != nil && longest != nil && longest.Open
-	}
-
 	switch o.Kind {
 	case impact.NeverReturned, impact.Missed:
 		return slices.Contains(y.runs, o.run)
-	case impact.WritesUnrecovered:
-		return isOpenInBlock(result.WriteSide)
-	case impact.ReadsUnrecovered:
-		return isOpenInBlock(result.ReadSide)
+	case impact.WritesUnrecovered, impact.ReadsUnrecovered: // the answer for a single system is its heading
+		return len(t.s.systems) == 1 && o.run == shownRun(y)
 	case impact.Exited:
 		return t.o.detailed() && o.run == shownRun(y) && len(o.run.Story) > 0
 	}

@@ -2,6 +2,7 @@ package report
 
 import (
 	"io"
+	"slices"
 	"strconv"
 	"strings"
 
@@ -10,28 +11,29 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file words what other seeds have shown, apart from the ranges in the table.
+// This file words what other seeds have shown, apart from the ranges of their figures.
 
 // seedText says which seeds the table and the blocks are about.
 func (t *table) seedText() string {
 	if len(t.s.seeds) > 1 {
-		return t.say("Ranges cover seeds %s; the rest shows each system's worst.", seedList(t.s.seeds))
+		return t.say("worst of seeds %s", seedList(t.s.seeds))
 	}
-	n, seed := t.s.repetitions(), t.s.seeds[0]
+
+	n, own := t.s.repetitions(), t.say(labelSeed, t.s.seeds[0])
 	switch {
-	case n.n == 0:
-		return t.say("The table and the text describe seed %d.", seed)
-	case n.max == 0:
-		return t.say("The table and the text describe seed %d. The run is too heavy for more, unless %s asks for them.", seed, unbroken("--other-seeds N"))
+	case n.n > 0 && n.max == 0:
+		return t.say(brackets, own, t.say("the run is too heavy for more, unless %s asks for them", unbroken("--other-seeds N")))
+	case !slices.ContainsFunc(t.s.systems, (*system).showsWorstSeed):
+		return own
 	}
+
 	var heavy []string
 	for _, y := range t.s.systems {
 		if others, asked := y.countOtherSeeds(); asked && others < int(n.max.Whole()) {
 			heavy = append(heavy, t.say("only %d for %s", 1+others, unbroken(y.name)))
 		}
 	}
-	covered := t.join(brackets, t.say("%d seeds", 1+n.max.Whole()), t.join(comma, heavy...))
-	return t.say("Ranges cover %s; the explanations show seed %d.", covered, seed)
+	return t.join(brackets, t.say("worst of %d seeds", 1+n.max.Whole()), t.join(comma, heavy...))
 }
 
 // moreSeeds names the flags that run more seeds than the report has.
@@ -157,17 +159,10 @@ func FindingsOfSeeds(f *result.File) (list []SeedFindings) {
 	return list
 }
 
-// seedLines tells the other seeds of a system without a table: its cells that are ranges, and the objections that the chosen seed lacks.
+// seedLines tells the other seeds of a system without a table: the ranges of its figures, and the objections that the chosen seed lacks.
 func (t *table) seedLines(y *system) (lines []string) {
-	var ranges []string
-	all := t.measures([]row{{system: y}})
-	for _, m := range all[1 : len(all)-len(t.s.asked())] { // the metrics of expectations have only a key for a title
-		if text := m.cells[0].text; strings.Contains(text, t.st.dash) {
-			ranges = append(ranges, t.say(sentences, t.oneLine(m.Title), t.join(brackets, strings.Split(text, "\n")...)))
-		}
-	}
-	if len(ranges) > 0 {
-		lines = append(lines, t.say("over %d seeds: %s", len(y.everySeed), t.join(comma, ranges...)))
+	if ranges := summary.WordRanges(y.allSeeds(), false); !ranges.IsZero() {
+		lines = append(lines, t.say("over %d seeds: %s", len(y.everySeed), ranges))
 	}
 	if loss, cause, isNew := summary.DescribeLoss(y.allSeeds()); isNew {
 		lines = append(lines, t.in(loss), t.say(labelCause, cause))

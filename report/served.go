@@ -10,19 +10,11 @@ import (
 // This file marks what only a served session has: figures that are lower bounds, or that count attempts.
 
 // markBound returns the sign that precedes a metric which is only a lower bound, and otherwise "".
-func (t *table) markBound(y row, metric string) string {
-	if slices.ContainsFunc(y.runs, func(r *result.Result) bool { return slices.Contains(r.LowerBounds, metric) }) {
+func (t *table) markBound(runs []*result.Result, metric string) string {
+	if slices.ContainsFunc(runs, func(r *result.Result) bool { return slices.Contains(r.LowerBounds, metric) }) {
 		return t.st.atLeast
 	}
 	return ""
-}
-
-// nameColumn returns the title of a harm.
-func (t *table) nameColumn(c *harmColumn) string {
-	if c.Harm == result.HarmFailed && slices.ContainsFunc(t.s.systems, func(y *system) bool { return y.runs[0].CountsAttempts }) {
-		return t.say(labelAttempts)
-	}
-	return t.nameBeside(c.title)
 }
 
 // wordBounds names the metrics of both kinds, for the formats that have only figures; "" if there are none.

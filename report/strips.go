@@ -1,85 +1,130 @@
 package report
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/layout"
+	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file gives each system of the table two rows, for writes and for reads, each with a strip of its rate over time.
+// This file draws the faults, writes, reads and lag of the shown runs as strips on one time axis.
 
 // The lengths of a strip.
-const minStrip, maxStrip = 10, 40
+const minStrip, maxStrip = 10, 60
 
 var (
 	sides      = []result.Side{result.WriteSide, result.ReadSide}
 	sideLabels = map[result.Side]i18n.Msg{result.WriteSide: labelWrites, result.ReadSide: labelReads}
 )
 
-// splitBySide returns the columns of the results with two rows for each of theirs. The stops of both sides become one
-// column, which is the last.
-func (t *table) splitBySide(all []measure) (split []measure) {
-	names, stops := measure{}, measure{column: column{Title: t.say(labelStop), Right: true}}
-	for i := range all[0].cells {
-		names.cells = append(names.cells, cell{t.say(labelWrites), faint}, cell{t.say(labelReads), faint})
-		stops.cells = append(stops.cells, all[1].cells[i], all[2].cells[i])
-	}
-
-	for _, m := range append(all[:1:1], all[3:]...) {
-		spaced := measure{column: m.column}
-		for _, c := range m.cells {
-			spaced.cells = append(spaced.cells, c, cell{})
-		}
-		split = append(split, spaced)
-	}
-	return append(split, names, stops)
+// strip is a line on the time axis, between its labels and its note.
+type strip struct {
+	system, label, cells, note string
+	paint                      paint
 }
 
-// drawStrips returns the column of strips for rows that are split by side, or none if no run has a series. All have one
-// time axis and one scale, and show the chosen seed.
-func (t *table) drawStrips(rows []row, length int) []measure {
-	var end result.Number
+// drawStrips returns the lines of all strips, or none if no run has a series. They have one time axis, and those of a kind have one scale.
+func (t *table) drawStrips(width int) (lines []string) {
+	var runs []*result.Result
 	for _, y := range t.s.systems {
-		if r := shownRun(y); r != nil && r.Series != nil {
-			end = max(end, r.Window[1])
-			if r.Ledger != nil {
-				length = min(length, max(minStrip, int(r.Ledger.Writes.Due/4))) // else cells between two messages would look like outages
-			}
+		if r := shownRun(y); r != nil && r.Series != nil && r.Window[1] > 0 {
+			runs = append(runs, r)
 		}
 	}
-	if end == 0 {
+	if len(runs) == 0 {
 		return nil
 	}
 
-	last := seconds(end) + glue + "s"
-	m := measure{column: column{Title: "0" + strings.Repeat(glue, max(1, length-1-layout.Columns(last))) + last}, isDrawn: true}
-	full := fullRate(t.s, length)
-	for _, y := range rows {
-		r := shownRun(y.system)
-		for _, side := range sides {
-			var strip cell
-			if r != nil && r.Series != nil && !y.medians && y.figure(downtimeOf(side)).n > 0 {
-				cells := max(1, int(int64(length)*int64(r.Window[1])/int64(end)))
-				strip.text = curveOf([]*result.Result{r}, side, cells).draw(t.st, full*countCopies(r, side))
-			}
-			m.cells = append(m.cells, strip)
-		}
+	names, labels, notes := measureMargins(t.listStrips(newAxis(runs, minStrip), runs))
+	isNameAbove := width-names-labels-notes < 2*minStrip
+	if isNameAbove {
+		names = 0
 	}
-	return []measure{m}
+	for _, s := range t.listStrips(newAxis(runs, width-names-labels-notes), runs) {
+		if isNameAbove && s.system != "" {
+			lines, s.system = append(lines, t.st.paint(strong, s.system)), ""
+		}
+		margin := t.st.paint(strong, layout.Pad(s.system, names, false)) + t.st.paint(faint, layout.Pad(s.label, labels, false))
+		lines = append(lines, strings.TrimRight(released(margin+t.st.paint(s.paint, s.cells)+prefixed(" ", t.st.paint(faint, s.note))), " "))
+	}
+	return lines
 }
 
-// countCopies returns how many successes a message has on a side: one for each consumer group that is owed it.
-func countCopies(r *result.Result, side result.Side) int64 {
-	if side == result.WriteSide || r.Ledger == nil {
-		return 1
+// measureMargins returns the widths that the texts around some strips take, with their gaps.
+func measureMargins(all []strip) (names, labels, notes int) {
+	for _, s := range all {
+		names = max(names, layout.Columns(prefixed("  ", s.system)))
+		labels = max(labels, layout.Columns(prefixed("  ", s.label)))
+		notes = max(notes, layout.Columns(prefixed(" ", s.note)))
+	}
+	return names, labels, notes
+}
+
+// listStrips returns the axis and the strips of some runs. A system has its own marks of faults only if they differ from those above.
+func (t *table) listStrips(a axis, runs []*result.Result) []strip {
+	all := []strip{{cells: a.drawTicks(), paint: faint}}
+	var above []string
+	for _, r := range runs {
+		if marks := a.drawMarks(t.st, r); !slices.Equal(marks, above) {
+			above = marks
+			all = append(all, t.labelMarks(marks)...)
+		}
+
+		own := t.drawRates(a, r)
+		if len(t.s.systems) > 1 {
+			own[0].system = r.System
+		}
+		all = append(all, own...)
+	}
+	return all
+}
+
+func (t *table) labelMarks(marks []string) (all []strip) {
+	if len(marks) == 0 {
+		marks = []string{t.say("none")}
+	}
+	for _, line := range marks {
+		all = append(all, strip{cells: line})
+	}
+	all[0].label = t.say(labelFaultMarks)
+	return all
+}
+
+// drawRates returns the strips of writes and of reads, and that of the lag if consumers were ever more than a second behind the load.
+func (t *table) drawRates(a axis, r *result.Result) []strip {
+	row := summary.ReadRun(r)
+	all := []strip{{label: t.say(labelWrites), cells: drawLevels(t.st, a.average(r, r.Series.Acked), a.fullRate)}}
+	if row.Has("read_downtime") {
+		all = append(all, strip{label: t.say(labelReads), cells: drawLevels(t.st, a.average(r, r.Series.Delivered), a.fullRate)})
 	}
 
-	var owed int64
-	for _, reads := range r.Ledger.Reads {
-		owed += reads.Owed
+	const notable = 10 // messages; fewer are in flight at any time
+	if peak := row["peak_lag"].Whole(); peak > max(notable, a.fullRate/rateScale) && row.Has("read_downtime") {
+		lag := a.highest(r, r.Series.Lag)
+		for i := range lag {
+			if lag[i] <= peak/100 { // the messages in flight would hide where the backlog ends
+				lag[i] = 0
+			}
+		}
+		note := t.say("up to %[1]s", summary.FindColumn("peak_lag").Word(row))
+		all = append(all, strip{label: t.say(labelLag), cells: drawLevels(t.st, lag, a.fullLag), note: note})
 	}
-	messages := max(1, r.Metrics["acked"].Whole()+r.Load.Backlog)
-	return max(1, (owed+messages/2)/messages)
+	return all
+}
+
+// drawLevels prints a cell for each value. A cell is empty only if its value is 0.
+func drawLevels(st style, values []int64, full int64) string {
+	top := int64(len(st.levels) - 1)
+	var b strings.Builder
+	for _, v := range values {
+		level := int64(0)
+		if v > 0 {
+			level = max(1, min(top, (2*v*top+full)/(2*full))) // the nearest one
+		}
+		b.WriteString(st.levels[level])
+	}
+	return b.String()
 }

@@ -92,19 +92,30 @@ func writePart(w io.Writer, f *result.File, o Options, part func(*table)) error 
 	return t.Flush()
 }
 
-// top prints the scenario, the table, and what a reader must know beside it.
+// top prints the scenario, the answer, the table with what a reader must know beside it, and the strips.
 func (t *table) top() {
 	t.head()
 	t.printAlarms()
 	if t.o.detailed() {
 		t.failures()
 	}
-	t.results()
+	if answer := t.answer(); len(answer) > 0 {
+		t.line()
+		for _, text := range answer {
+			t.paragraph(cell{}, cell{text, strong}, 0)
+		}
+	}
+
+	t.printColumns(t.results(), func(_ int, lines []string, _ bool) { t.lines(lines) })
 	for _, text := range t.remarks() {
 		t.paragraph(cell{}, cell{text: text}, 2)
 	}
 	if t.s.isBenchmark() {
 		t.printThroughput()
+	}
+	if strips := t.drawStrips(t.width); len(strips) > 0 {
+		t.line()
+		t.lines(strips)
 	}
 }
 
@@ -113,7 +124,8 @@ func (t *table) findings() {
 	if t.o.detailed() {
 		t.timelines()
 	}
-	t.printBlocks(t.blocks(t.o.detailed())) // the timelines have the chosen seed's findings
+	t.printBlocks(t.blocks(t.o.detailed())) // the timelines have the shown run's findings
+	t.printReruns()
 	if t.o.Verbose {
 		t.performance()
 		t.details()
@@ -181,15 +193,15 @@ func (t *table) head() {
 	}
 }
 
-// setting has the lines below the title: the brokers, the load, the faults, what the command has changed, and the seeds.
+// setting has the lines below the title: the brokers unless their blocks name them, the load, the seeds, and what the command has changed.
 func (t *table) setting() []string {
-	program := unbroken("mqsim " + t.f.Version)
-	lines := []string{t.join(semicolon, t.load(), program), t.schedule()}
+	var lines []string
 	if !t.hasSetups() {
-		lines = []string{t.join(semicolon, t.versions(), program), t.load(), t.schedule()}
+		lines = append(lines, t.versions())
 	}
+	lines = append(lines, t.join(semicolon, t.load(), t.seedText(), unbroken("mqsim "+t.f.Version)))
 	lines = append(lines, t.listChanges()...)
-	return slices.DeleteFunc(append(lines, t.seedText(), t.application()), func(line string) bool { return line == "" })
+	return slices.DeleteFunc(append(lines, t.application()), func(line string) bool { return line == "" })
 }
 
 // listChanges returns the flags with which the command has changed the scenario.

@@ -7,6 +7,7 @@ import (
 	"github.com/mqsim/mqsim/internal/base/chart"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/checker/impact"
+	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -18,9 +19,6 @@ const (
 	labelLimit       i18n.Msg = "bottleneck"
 	labelUnsaturated i18n.Msg = "no server saturated"
 	labelInFlight    i18n.Msg = "messages in flight"
-	labelBeforeFault i18n.Msg = "before\nfault"
-	labelDuringFault i18n.Msg = "during\nfault"
-	labelAfterFault  i18n.Msg = "after\nfault"
 )
 
 // isBenchmark reports whether a run was about throughput, by design or because the load was too much.
@@ -65,34 +63,11 @@ func (s *section) isBenchmark() bool {
 	return slices.ContainsFunc(s.systems, func(y *system) bool { return slices.ContainsFunc(y.valid(), isBenchmark) })
 }
 
-// ratesByPhase reports whether the section is a benchmark with faults. A mean over the whole load then says little, so its only
-// rates are those of the phases.
-func (s *section) ratesByPhase() bool {
-	disturbed := func(r *result.Result) bool {
-		_, during := rateIn("fault")(r)
-		_, after := rateIn("recovery")(r)
-		return len(r.Faults) > 0 && (during || after)
-	}
-	return s.isBenchmark() && slices.ContainsFunc(s.systems, func(y *system) bool { return slices.ContainsFunc(y.valid(), disturbed) })
-}
-
-// rateIn reads the throughput of a phase, which a run has if the phase overlaps its measurement window.
-func rateIn(phase string) func(*result.Result) (result.Number, bool) {
-	return func(r *result.Result) (result.Number, bool) {
-		rate, ok := r.Phases[phase]["throughput"]
-		return rate, ok && !rate.IsNever()
-	}
-}
-
-// medianRun is the valid run with the median throughput, or nil.
-func (y *system) medianRun() *result.Result {
-	median := y.stat("throughput").median
-	for _, r := range y.valid() {
-		if r.Metrics["throughput"] == median {
-			return r
-		}
-	}
-	return nil
+// hasPhases reports whether the table of results has the throughput before, during and after faults.
+func (s *section) hasPhases() bool {
+	return slices.ContainsFunc(s.systems, func(y *system) bool {
+		return len(y.everySeed) > 0 && len(shownRun(y).Faults) > 0 && !summary.ReadRun(shownRun(y)).Has(summary.Throughput)
+	})
 }
 
 func (y *system) consumersFallBehind() bool {
@@ -113,37 +88,28 @@ func classifyLimit(r *result.Result) impact.LimitKind {
 	return ""
 }
 
-// throughputMeasures are the columns of the table of a benchmark.
+// throughputMeasures are the columns of the table of a benchmark. With faults, a mean rate over the whole load would say little.
 func (t *table) throughputMeasures() []measure {
-	latency := func(name string) measure {
-		return t.measure(name, true, func(y *system) cell {
-			if s := y.stat(name); !s.median.IsNever() {
-				return cell{text: span(s.median)} // with ranges, the table would exceed 80 columns
+	metric := func(title, name string, format func(result.Number) string) measure {
+		return t.measure(title, true, func(y *system) cell {
+			if v := shownRun(y).Metrics[name]; !v.IsNever() || name == "offered_rate" {
+				return cell{text: format(v)}
 			}
 			return cell{text: "-"}
 		})
 	}
-	offered := t.measure(t.say(labelOffered), true, func(y *system) cell { return cell{text: offeredText(y.stat("offered_rate").median)} })
-	if t.s.ratesByPhase() {
-		all := []measure{t.names()}
-		if t.s.sharedRate().IsZero() { // else the heading has it, with its steps
-			all = append(all, offered)
-		}
-		return append(append(all, t.phaseMeasures()...), latency("p99"), t.limitMeasure())
+
+	all := []measure{t.names(), metric(t.say(labelOffered), "offered_rate", offeredText)}
+	if !t.s.hasPhases() {
+		all = append(all, metric(t.say(labelAchieved), "throughput", rateText), metric("MB/s", "throughput_bytes", megabytes), metric("p50", "p50", span))
 	}
-	return []measure{
-		t.names(), offered,
-		t.measure(t.say(labelAchieved), true, func(y *system) cell { return t.metricCell("throughput", y.stat("throughput")) }),
-		t.measure("MB/s", true, func(y *system) cell { return cell{text: megabytes(y.stat("throughput_bytes").median)} }),
-		latency("p50"), latency("p99"),
-		t.limitMeasure(),
-	}
+	return append(all, metric("p99", "p99", span), t.limitMeasure())
 }
 
 // throughputMetrics are the metrics that the table of a benchmark, or a note below it, shows.
 func (s *section) throughputMetrics() []string {
 	switch {
-	case s.ratesByPhase():
+	case s.isBenchmark() && s.hasPhases():
 		return []string{"offered_rate", "p99", "catch_up"}
 	case s.isBenchmark():
 		return []string{"offered_rate", "throughput_bytes", "p50", "p99", "catch_up"}
@@ -151,32 +117,19 @@ func (s *section) throughputMetrics() []string {
 	return nil
 }
 
-// phaseMeasures has a column for each phase that some run went through.
-func (t *table) phaseMeasures() (all []measure) {
-	for _, phase := range []struct {
-		name  string
-		title i18n.Msg
-	}{{"steady", labelBeforeFault}, {"fault", labelDuringFault}, {"recovery", labelAfterFault}} {
-		if rate := rateIn(phase.name); slices.ContainsFunc(t.s.systems, func(y *system) bool { return y.over(rate).n > 0 }) {
-			all = append(all, t.measure(t.say(phase.title), true, func(y *system) cell { return t.metricCell("throughput", y.over(rate)) }))
-		}
-	}
-	return all
-}
-
 // limitMeasure is the column of bottlenecks. A phase that several systems all share stands once, in its title.
 func (t *table) limitMeasure() measure {
 	var phases []string
 	for _, y := range t.s.systems {
-		if r := y.medianRun(); r != nil && r.Limit != nil && r.Limit.Phase != "" {
+		if r := shownRun(y); r != nil && r.Limit != nil && r.Limit.Phase != "" {
 			phases = append(phases, r.Limit.Phase)
 		}
 	}
 	if len(phases) > 1 && len(phases) == len(t.s.systems) && len(slices.Compact(phases)) == 1 {
 		title := t.say(phaseTexts[phases[0]], t.say(labelLimit))
-		return t.measure(title, false, func(y *system) cell { return cell{text: t.in(y.medianRun().Limit.Label())} })
+		return t.measure(title, false, func(y *system) cell { return cell{text: t.in(shownRun(y).Limit.Label())} })
 	}
-	return t.measure(t.say(labelLimit), false, func(y *system) cell { return cell{text: t.bottleneckText(y.medianRun())} })
+	return t.measure(t.say(labelLimit), false, func(y *system) cell { return cell{text: t.bottleneckText(shownRun(y))} })
 }
 
 func rateText(n result.Number) string { return valueText("throughput", n) }
@@ -208,7 +161,7 @@ func (t *table) throughputNotes() (notes []string) {
 	var cached, lagging []string
 	estimated := map[impact.LimitKind][]string{}
 	for _, y := range t.s.systems {
-		r := y.medianRun()
+		r := shownRun(y)
 		switch {
 		case r == nil:
 			continue
@@ -246,7 +199,7 @@ func (l language) wordRange(kind impact.LimitKind) string {
 
 // catchUp says how long the replicas needed after the faults; "" if they were not behind, or the load ended first.
 func (l language) catchUp(r *result.Result) string {
-	_, recovers := rateIn("recovery")(r)
+	recovers := summary.ReadRun(r).Has(summary.Throughput + ".recovery")
 	switch took := r.Metrics["catch_up"]; {
 	case len(r.Faults) == 0 || took == 0 || !recovers:
 		return ""
@@ -316,7 +269,7 @@ func (t *table) variationSeries(metric string, unit result.Number) (all []chart.
 		for i, value := range t.f.Vary.Values {
 			if (own == value || own == "") && s.n > 0 && !s.median.IsNever() {
 				tip := released(t.say(colon, y.name, tableValue(metric, s.median)))
-				line.Points = append(line.Points, chart.Point{X: float64(i), Y: float64(s.median) / float64(unit), Tip: tip, Hollow: pageCacheOnly(y.medianRun())})
+				line.Points = append(line.Points, chart.Point{X: float64(i), Y: float64(s.median) / float64(unit), Tip: tip, Hollow: pageCacheOnly(shownRun(y))})
 			}
 		}
 	}

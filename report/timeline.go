@@ -39,7 +39,7 @@ func (t *table) accounts(all bool) (list []*account) {
 	for i := len(list) - 1; i >= 0 && !all; i-- {
 		t.shorten(list[i], list[:i])
 	}
-	return slices.DeleteFunc(list, func(a *account) bool { return a.scene == "" && len(a.events)+len(a.harms)+len(listReruns(a.run)) == 0 })
+	return slices.DeleteFunc(list, func(a *account) bool { return a.scene == "" && len(a.events)+len(a.harms) == 0 })
 }
 
 func (t *table) fill(a *account, minor bool) {
@@ -60,7 +60,7 @@ func (t *table) fill(a *account, minor bool) {
 		a.harms = append(a.harms, t.failedSends(a.run)...)
 	}
 	slices.SortStableFunc(a.harms, func(x, y entry) int { return strings.Compare(y.kind, x.kind) }) // losses first
-	if len(t.s.seeds) > 1 && a.scene != "" && a.run.Verdict != result.Invalid {
+	if slices.ContainsFunc(t.s.systems, (*system).showsWorstSeed) && a.scene != "" && a.run.Verdict != result.Invalid {
 		a.scene = t.join(semicolon, a.scene, t.say("the timeline shows the worst run, seed %d", a.run.Seed))
 	}
 }
@@ -133,7 +133,6 @@ func (t *table) timelines() {
 		for _, e := range a.harms {
 			t.entry(cell{text: "  "}, once(e), "    ")
 		}
-		t.printReruns(t.composeReruns(a.run))
 		omitted += a.omitted
 	}
 	if omitted > 0 {

@@ -64,7 +64,7 @@ func (y *system) listSeeds() string {
 
 // throughputEntries are those of a benchmark. Less has to be better, so the sustainable rate is given as its reciprocal.
 func throughputEntries(s *section, y *system) []trackerEntry {
-	r := y.medianRun()
+	r := shownRun(y)
 	rate, p50 := y.statOfEverySeed("sustainable_throughput").median, y.statOfEverySeed("p50").median
 	if r == nil || !isBenchmark(r) || rate <= 0 {
 		return nil

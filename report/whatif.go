@@ -7,8 +7,10 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/base/textfile"
 	"github.com/mqsim/mqsim/internal/checker/impact"
+	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -45,28 +47,35 @@ func WriteWhatIf(w io.Writer, f *result.WhatIf, format string, o Options) error 
 
 // printChange prints the table of results of one system on its side: a row for each column, and the direction of its change.
 func (t *table) printChange(before, after *system) {
-	rows := []row{{system: before}, {system: after}}
-	all := t.measures(rows)
-	all = slices.Concat(all[3:], all[1:3]) // messages come before downtime, as in the table
-	addMetric := func(title, name string) {
-		m := measureMetric(name)
-		m.Title, m.cells = title, []cell{t.rangeCell(rows[0], name), t.rangeCell(rows[1], name)}
-		all = append(all, m)
-	}
-	addMetric(t.say("median ack latency"), "p50") // it is the usual cost of a safer setting
+	columns := t.chooseColumns(slices.Concat(before.everySeed, after.everySeed))
+	latency := defineMetric("p50") // it is the usual cost of a safer setting
+	latency.Name = labelMedianLatency
+	columns = append(columns, latency)
 	if t.o.Verbose {
-		for _, name := range listDiffering(before, after) {
-			addMetric(name, name)
-		}
+		columns = append(columns, sliceutil.Map(listDiffering(before, after), defineMetric)...)
 	}
 
 	var cells [][]cell
-	for _, m := range all {
-		cells = append(cells, []cell{{text: unbroken(t.oneLine(m.Title))}, m.cells[0], m.cells[1], t.wordDirection(m, before, after)})
+	for _, c := range columns {
+		name := c.Key
+		if c.Name != "" {
+			name = t.oneLine(t.say(c.Name))
+		}
+		was, is := readRows(c, before), readRows(c, after)
+		wordRange := func(rows []summary.Row) cell { return cell{text: t.styleFigure(c.WordRange(rows))} }
+		cells = append(cells, []cell{{text: unbroken(name)}, wordRange(was), wordRange(is), t.wordDirection(c, was, is)})
 	}
 	t.titled(after.name, t.wordSeeds(after), 2)
 	cols := []column{{}, {Title: t.say(labelBefore), Right: true}, {Title: t.say(labelAfter), Right: true}, {}}
 	t.table(gridOf(t.st, cols, cells), "  ", t.width)
+}
+
+// readRows returns a row for each seed of a system, with the value of a column.
+func readRows(c summary.Column, y *system) []summary.Row {
+	if c.Title != "" {
+		return summary.ListRows(y.everySeed)
+	}
+	return sliceutil.Map(y.everySeed, func(r *result.Result) summary.Row { return readMetrics(r, c.Key) })
 }
 
 func (t *table) wordSeeds(y *system) string {
@@ -87,24 +96,22 @@ func listDiffering(before, after *system) []string {
 	})
 }
 
-// wordDirection says "better" or "worse" if a figure of a column has moved that way, and none the other way.
-func (t *table) wordDirection(m measure, before, after *system) cell {
-	var falls, rises bool
-	for _, figure := range m.figures {
-		was, is := collect(before.everySeed, figure), collect(after.everySeed, figure)
-		falls, rises = falls || is.liesBelow(was), rises || was.liesBelow(is)
-	}
+// wordDirection says "better" or "worse" if the range of a column has moved that way.
+func (t *table) wordDirection(c summary.Column, before, after []summary.Row) cell {
+	was, is := statOf(c.ListValues(before)), statOf(c.ListValues(after))
+	falls, rises := is.liesBelow(was), was.liesBelow(is)
 
 	lower := before
 	if falls {
 		lower = after
 	}
-	isLowerBound := m.side != "" && slices.ContainsFunc(lower.everySeed, func(r *result.Result) bool { return impact.FindOpen(r, m.side) != nil })
-	isVisible := m.cells[0].text != m.cells[1].text
+	isLowerBound := slices.ContainsFunc(lower, func(row summary.Row) bool { return row[c.Key].IsLowerBound })
+	isVisible := c.WordRange(before) != c.WordRange(after)
+	isCatchingUp := c.Key == summary.Throughput+".recovery" // a longer outage leaves more to catch up on
 	switch {
-	case falls == rises || m.better == 0:
-	case isLowerBound || !isVisible:
-	case rises == (m.better > 0):
+	case falls == rises || c.Better == 0:
+	case isLowerBound || !isVisible || isCatchingUp:
+	case rises == (c.Better > 0):
 		return cell{t.say("better"), good}
 	default:
 		return cell{t.say("worse"), bad}
@@ -160,10 +167,7 @@ func valueText(metric string, v result.Number) string {
 	case result.UnitByteRate:
 		return bytesText(v) + "/s"
 	case result.UnitRate:
-		if v < result.Int(10) {
-			return strings.TrimSuffix(strings.TrimRight(v.Fixed(pickDigits(10*v)), "0"), ".") + "/s"
-		}
-		return plainNumber(v+result.Int(1)/2, 0) + "/s"
+		return summary.FormatRate(v) + "/s"
 	case result.UnitFactor:
 		return plainNumber(v, 2)
 	}

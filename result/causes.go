@@ -40,6 +40,8 @@ type Moment struct {
 	Reruns Text `json:"reruns,omitzero"`
 	// Kind is one of the Moment… constants.
 	Kind string `json:"kind"`
+	// Fault names the fault that it begins. Files from before 0.9.0 lack it.
+	Fault string `json:"fault,omitempty"`
 	// Minor moments are left out where room is short.
 	Minor bool `json:"minor,omitempty"`
 }
@@ -63,6 +65,8 @@ type Advice struct {
 	Set []string `json:"set"`
 	// Action says in words what is done, if the changes are not only settings: "running 4 consumers instead of 1".
 	Action Text `json:"action,omitzero"`
+	// Label names the main change of a migration in a few words, and counts the others.
+	Label Text `json:"label,omitzero"`
 	// Before and After are the metric with the first of Seeds, and Worst is its highest value after the change with any
 	// of Seeds. Open says that Before is a lower bound, because service had not resumed.
 	Before Number   `json:"before"`
@@ -76,15 +80,18 @@ type Advice struct {
 	// LightSeeds and Rate are only in files of earlier releases, which ran some of Seeds with only Rate messages per second.
 	LightSeeds []uint64 `json:"light_seeds,omitempty"`
 	Rate       Number   `json:"rate,omitempty"`
-	// Price has the throughput, if the change has lowered it.
+	// Price has the throughput if the change has lowered it, and the median latency before the faults (p50) if it has moved that.
 	Price []Change `json:"price,omitempty"`
-	// Widens, Remains, Gap and Becomes are only in files of earlier releases. With tells what they told.
+	// AckReplicas is set if the change lets fewer replicas suffice for an acknowledgement. It has their number without and with it.
+	AckReplicas [2]int `json:"ack_replicas,omitzero"`
+	// Rejection says why a row is no fix.
+	Rejection Text `json:"rejection,omitzero"`
+	// Widens, Remains, Stuck, Gap and Becomes are only in files of earlier releases. With tells what they told.
 	Widens  []Widening `json:"widens,omitempty"`
 	Remains []Change   `json:"remains,omitempty"`
-	// Stuck says that the cluster does not fully recover with the change, although it does without.
-	Stuck   bool    `json:"stuck,omitempty"`
-	Gap     *Change `json:"gap,omitempty"`
-	Becomes *Change `json:"becomes,omitempty"`
+	Stuck   bool       `json:"stuck,omitempty"`
+	Gap     *Change    `json:"gap,omitempty"`
+	Becomes *Change    `json:"becomes,omitempty"`
 	// TradeOff is the cost of the setting that these runs need not show.
 	TradeOff Text `json:"trade_off,omitzero"`
 	// Note has the conditions that make the change safe, and what else has to be done, such as reassigning an existing topic.

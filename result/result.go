@@ -224,7 +224,7 @@ type Result struct {
 	GivenUp []GivenUp `json:"given_up,omitempty"`
 	// Advice has the changes that helped in reruns under the same faults.
 	Advice []Advice `json:"advice,omitempty"`
-	// Rejected has the other rows of the table of reruns: changes that did not help, or brought a new loss. Their For is empty.
+	// Rejected has the other rows of the table of reruns: changes that did not help, did not recover, or brought a new problem. Their For is empty.
 	Rejected []Advice `json:"rejected,omitempty"`
 	// NoFix, Unfixed and SearchLimited are only in files of earlier releases. They say for what a fix was sought in vain.
 	NoFix         bool     `json:"no_fix,omitempty"`

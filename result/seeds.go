@@ -1,16 +1,21 @@
 package result
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // SeedSpread is what further seeds gave for the system of a result. Everything else in the result is that of its own seed.
 type SeedSpread struct {
 	// Runs are in order of seed. There are none if the run was too heavy to be repeated.
 	Runs []SeedRun `json:"runs,omitempty"`
 	// Loss is the whole result, with causes, of the seed that has the most messages with one kind of loss. It is
-	// present only if the result's own seed lacks that kind.
+	// present only if the seed that reports show lacks that kind.
 	Loss *Result `json:"loss,omitempty"`
-	// Others are the whole results of further seeds, each with a harm that the result's own seed lacks.
+	// Others are the whole results of further seeds: the worst one, and those with a problem that it lacks.
 	Others []*Result `json:"others,omitempty"`
+	// Worst is the worst of all seeds, which reports show. It is absent if they show the result's own seed, however the others fared.
+	Worst *uint64 `json:"worst,omitempty"`
 }
 
 // Explained returns the results that have causes: Loss and Others. A nil spread has none.
@@ -24,13 +29,31 @@ func (s *SeedSpread) Explained() []*Result {
 	return append([]*Result{s.Loss}, s.Others...)
 }
 
+// Shown returns the run that reports show: the whole result of the worst seed, or else r.
+func (r *Result) Shown() *Result {
+	if r.Spread == nil || r.Spread.Worst == nil {
+		return r
+	}
+	return cmp.Or(r.Spread.findExplained(*r.Spread.Worst), r)
+}
+
+// findExplained returns the whole result of a seed, or nil.
+func (s *SeedSpread) findExplained(seed uint64) *Result {
+	for _, whole := range s.Explained() {
+		if whole.Seed == seed {
+			return whole
+		}
+	}
+	return nil
+}
+
 // mapResults returns a copy of a spread in which each whole result is changed.
 func (s *SeedSpread) mapResults(change func(*Result) *Result) *SeedSpread {
 	if s == nil {
 		return nil
 	}
 
-	changed := &SeedSpread{Runs: s.Runs, Others: mapped(s.Others, change)}
+	changed := &SeedSpread{Runs: s.Runs, Others: mapped(s.Others, change), Worst: s.Worst}
 	if s.Loss != nil {
 		changed.Loss = change(s.Loss)
 	}
@@ -47,6 +70,8 @@ type SeedRun struct {
 	Incidents []Incident `json:"incidents,omitempty"`
 	Harms     []Harm     `json:"harms,omitempty"`
 	Exits     []Exit     `json:"exits,omitempty"`
+	// Phases have only the throughput and the median latency, before, during and after the faults.
+	Phases Phases `json:"phases,omitempty"`
 	// Objections are as in Result.
 	Objections []Objection `json:"objections,omitzero"`
 	// Faults have the times that this seed drew. Results of earlier releases lack them.
@@ -57,8 +82,8 @@ type SeedRun struct {
 	Failed []Expectation `json:"failed,omitempty"`
 }
 
-// WithOtherSeeds returns r, followed by a result for each valid one of its OtherRuns. These have the configuration and load
-// of r, and their own faults, verdict, metrics, outages, incidents, harms, objections, exits, Stuck and failed expectations.
+// WithOtherSeeds returns r, followed by a result for each valid one of its OtherRuns. One that is not among Spread.Explained has the
+// configuration and load of r, and the figures of its SeedRun.
 func (r *Result) WithOtherSeeds() []*Result {
 	var ledger *Ledger // it says that incidents and harms are known, which those of a baseline are not
 	if r.Spread != nil {
@@ -70,6 +95,10 @@ func (r *Result) WithOtherSeeds() []*Result {
 		if run.Verdict == Invalid {
 			continue
 		}
+		if whole := r.Spread.findExplained(run.Seed); whole != nil {
+			all = append(all, whole)
+			continue
+		}
 		if run.Faults == nil {
 			run.Faults = r.Faults
 		}
@@ -77,6 +106,7 @@ func (r *Result) WithOtherSeeds() []*Result {
 			Scenario: r.Scenario, System: r.System, Model: r.Model, Digest: r.Digest, Config: r.Config, Load: r.Load, Window: r.Window, Ended: r.Ended,
 			Faults: run.Faults, Seed: run.Seed, Verdict: run.Verdict, Metrics: run.Metrics, Ledger: ledger, Incidents: run.Incidents, Harms: run.Harms,
 			Outages: run.Outages, Objections: run.Objections, Exits: run.Exits, Stuck: run.Stuck.En, StuckZH: run.Stuck.Zh, Expectations: run.Failed,
+			Phases: run.Phases,
 		})
 	}
 	return all

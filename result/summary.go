@@ -28,15 +28,17 @@ type Service struct {
 // Availability returns the percentage of the messages that were served within the SLO.
 func (s Service) Availability() Number { return Int(100) - s.Unavailable }
 
-// WorstSeed has, for each figure, the highest value that any of several seeds gave.
+// WorstSeed has the figures of the worst of several seeds. In files from before 0.9.0, each figure is the highest that any seed gave.
 type WorstSeed struct {
 	Writes Service `json:"writes"`
 	Reads  Service `json:"reads"`
 	// Harms has the metrics that count harmed messages, unless they are zero.
 	Harms Metrics `json:"harms,omitempty"`
+	// Problems are the kinds that any of the seeds has.
+	Problems []ObjectionKind `json:"problems,omitempty"`
 }
 
-// Block explains what happened to a system: a heading, its setup, the waits in order of time, the harmed messages, and other seeds.
+// Block explains what happened to a system: a heading, its setup, the faults and outages in order of time, the harmed messages, and other seeds.
 type Block struct {
 	Heading Text `json:"heading"`
 	// Setup is the first entry of the timeline. It is absent if the result has no timeline.
@@ -44,11 +46,11 @@ type Block struct {
 	Lines []BlockLine `json:"lines,omitempty"`
 }
 
-// BlockLine is a wait or a harm, and its cause. It is read as one sentence, "What: Cause." Any of its parts can be empty.
+// BlockLine is a fault, an outage or a harm, and its cause. It is read as one sentence, "What: Cause." Any of its parts can be empty.
 type BlockLine struct {
 	// Figure is a period, or the flag of another seed.
 	Figure Text `json:"figure"`
-	// What is "no writes", "7 messages were lost" or the like.
+	// What is "writes are down", "7 messages were lost" or the like.
 	What  Text `json:"what"`
 	Cause Text `json:"cause"`
 }

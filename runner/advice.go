@@ -1,6 +1,7 @@
 package runner
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -106,10 +107,11 @@ func (j job) advise(ctx context.Context, d *judged, seeds []*result.Result, chan
 		Others:        sliceutil.Filter(seeds, func(r *result.Result) bool { return r != d.res }),
 		Candidates:    advice.ListCandidates(d.mitigations, j.sc, j.sys, d.res, defects),
 		Recommended:   d.recommended,
-		KeepsBrokers:  advice.KeepsBrokers(j.sc, j.sys),
 		Configuration: changed.describe,
 		Run:           func(set []string, seeds ...uint64) []*result.Result { return changed.runSeeds(ctx, set, seeds) },
 		LosesInPause:  func(set []string, length sim.Time) bool { return changed.losesInPause(ctx, set, length) },
+
+		CountAckReplicas: func(set []string) int { return countAckReplicas(changed.scenarioWith(set).System(j.sys.Name)) },
 	}, full)
 	if ctx.Err() != nil { // the checks of a row may be missing
 		d.res.Advice, d.res.Rejected = nil, nil
@@ -153,6 +155,17 @@ func inForce(sys *scenarios.System) string {
 		}
 	}
 	return b.String()
+}
+
+// countAckReplicas returns how few replicas can have a message when any producer of a system gets its acknowledgement.
+func countAckReplicas(sys *scenarios.System) (fewest int) {
+	for i := range sys.Streams {
+		for _, g := range sys.Streams[i].Producers {
+			n := modelNamed(sys.Model).CountAckReplicas(sys.Set.ForStream(&sys.Streams[i]).With(models.ProducerSection, g.Settings))
+			fewest = min(cmp.Or(fewest, n), n)
+		}
+	}
+	return fewest
 }
 
 // peakRate is the sum of the producers' highest rates, in millionths of a message per second; 0 for a closed loop.

@@ -33,6 +33,7 @@ type judged struct {
 
 	others  []*judged // the repetitions with other seeds
 	replays []*judged // those of them that were run again for their causes
+	worst   *uint64   // see result.SeedSpread
 	hasLoss bool      // it is a replay from which the report takes a loss
 
 	mitigations []models.Cure // that advice may try

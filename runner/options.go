@@ -20,6 +20,8 @@ type Options struct {
 	// OtherSeeds is with how many of the following seeds each run is repeated, or AffordableSeeds. The repetitions are no
 	// results of their own: they fill Result.Spread, and mitigations are judged on them.
 	OtherSeeds int
+	// ShowWorst has reports show the worst of a run and its other seeds. That seed runs once more, for its causes.
+	ShowWorst bool
 	// Set are the --set arguments as typed; the scenarios were loaded with them.
 	Set []string
 	// Vary is the variation of which the scenarios are the variants; see scenarios.Scenario.Vary. It excludes Advice,
@@ -58,7 +60,8 @@ type Options struct {
 	Follow func(*result.Result) []result.Selection
 	// Ablate checks the causes with reruns, each without one fault, setting or known defect.
 	Ablate bool
-	// VetoOnly limits Ablate to the reruns that can refute a cause. The causes are the same, but results have no Needs.
+	// VetoOnly limits Ablate to the reruns that can refute a cause, or show that it takes several faults. The causes are the same,
+	// but no setting or defect is among the Needs of a result.
 	VetoOnly bool
 	// Advice says which changes are rerun for the problems of a run.
 	Advice Advice

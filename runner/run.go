@@ -1,8 +1,8 @@
 // Package runner turns scenarios into results: one run is a scenario, a system and a seed. Runs are
 // independent of each other, so they go on in parallel; inside a run there is one thread.
 //
-// seeds.go repeats a run on other seeds, and keeps their figures in Result.Spread. The seeds from which impact.Select takes a harm or an outage
-// run again for their causes, and so does the seed behind a cell of a summary table if its downtime is clearly longer than the scenario's.
+// seeds.go repeats a run on other seeds, and keeps their figures in Result.Spread. The worst seed runs again for its causes,
+// and so do those from which impact.Select takes a further problem.
 // A large run keeps the events for the critical path only around the periods in which a client waits (steps.go), and a replay records others.
 // A run traces the messages that are sent just before a scheduled kill (exposed.go); for any other loss it is replayed.
 // estimate.go says what a run will take, and admission.go lets it begin only when that fits. This changes when runs happen, and never what they find.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"maps"
 	"slices"
 
 	"github.com/mqsim/mqsim/internal/checker/impact"
@@ -128,10 +129,11 @@ func (p *pool) repetitions() (jobs []job, owners []int) {
 func (p *pool) cutShort() {
 	for _, d := range p.done {
 		d.short, d.others, d.replays = true, nil, nil
+		d.worst = nil
 	}
 }
 
-// explainOthers runs those other seeds again, with explanations, from which the report takes a harm.
+// explainOthers runs those other seeds again, with explanations, that the report shows, or from which it takes a problem.
 func (p *pool) explainOthers(ctx context.Context) error {
 	opt := p.opt.forOtherSeeds()
 	opt.Plain, opt.Ablate, opt.VetoOnly = p.opt.Plain, p.opt.Ablate, p.opt.VetoOnly
@@ -139,7 +141,7 @@ func (p *pool) explainOthers(ctx context.Context) error {
 	var jobs []job
 	var wanted []*judged
 	for i, d := range p.done {
-		d.replays = d.selectReplays(p.jobs[i].sc.Case)
+		d.selectReplays(p.opt.ShowWorst)
 		for _, replay := range d.replays {
 			alone := &group{from: len(jobs), to: len(jobs) + 1, open: 1}
 			jobs, wanted = append(jobs, job{p.jobs[i].sc, p.jobs[i].sys, replay.res.Seed, alone}), append(wanted, replay)
@@ -161,31 +163,30 @@ func (p *pool) explainOthers(ctx context.Context) error {
 	return nil
 }
 
-// selectReplays returns the other seeds that stand for a harm, or for the cell of a case, as yet with their figures only.
-func (d *judged) selectReplays(c *result.Case) (replays []*judged) {
+// selectReplays chooses the other seeds that need causes: the worst one if that is to be shown, and those with a problem that the
+// shown one lacks. They have only their figures as yet.
+func (d *judged) selectReplays(showsWorst bool) {
 	own := *d.res
 	own.Spread = d.spread()
-	findings := impact.Select(&own, own.WithOtherSeeds())
-
-	inCell := own.Seed
-	if c != nil && c.Show == result.ShowDowntime && len(findings) > 0 {
-		worst := impact.FindLeastAvailable(own.WithOtherSeeds())
-		if impact.Exceeds(impact.MeasureWorseSide(worst).Unavailable, impact.MeasureWorseSide(&own).Unavailable) {
-			inCell = worst.Seed
-		}
+	runs, shown := own.WithOtherSeeds(), &own
+	if showsWorst && len(runs) > 1 {
+		shown = impact.FindWorstRun(runs)
+		d.worst = new(shown.Seed)
 	}
 
+	findings := impact.Select(shown, runs)
 	for _, other := range d.others {
-		replay, selected := &judged{res: other.res}, other.res.Seed == inCell
+		replay, selected := &judged{res: other.res}, other.res.Seed == shown.Seed
 		for _, f := range findings {
-			selected = selected || f.Run.Seed == other.res.Seed
-			replay.hasLoss = replay.hasLoss || (f.Rank == impact.RankLoss && f.Run.Seed == other.res.Seed)
+			if f.Run != shown && f.Run.Seed == other.res.Seed {
+				selected = true
+				replay.hasLoss = replay.hasLoss || f.Rank == impact.RankLoss
+			}
 		}
 		if selected {
-			replays = append(replays, replay)
+			d.replays = append(d.replays, replay)
 		}
 	}
-	return replays
 }
 
 // spread is what a result keeps of its other seeds; nil if it proves nothing itself.
@@ -193,14 +194,14 @@ func (d *judged) spread() *result.SeedSpread {
 	if d.res.Verdict == result.Invalid {
 		return nil
 	}
-	s := &result.SeedSpread{}
+	s := &result.SeedSpread{Worst: d.worst}
 	for _, other := range d.others {
 		r := other.res
 		run := result.SeedRun{Seed: r.Seed, Verdict: r.Verdict}
 		if r.Verdict != result.Invalid {
 			run.Metrics, run.Incidents, run.Harms, run.Exits, run.Faults = r.Metrics, r.Incidents, r.Harms, r.Exits, r.Faults
 			run.Objections, run.Stuck = r.Objections, r.StuckText()
-			run.Outages = r.Outages
+			run.Outages, run.Phases = r.Outages, r.Phases
 			run.Failed = slices.DeleteFunc(slices.Clone(r.Expectations), func(e result.Expectation) bool { return e.Pass })
 		}
 		s.Runs = append(s.Runs, run)
@@ -219,10 +220,16 @@ func (d *judged) spread() *result.SeedSpread {
 func figuresOf(r *result.Result) *result.Result {
 	figures := &result.Result{
 		Seed: r.Seed, Verdict: r.Verdict, Metrics: r.Metrics, Incidents: longestOfEachKind(r.Incidents), Harms: r.Harms, Exits: r.Exits,
-		Outages: r.Outages, Objections: r.Objections, Faults: r.Faults, Window: r.Window,
+		Outages: r.Outages, Objections: r.Objections, Faults: r.Faults, Window: r.Window, Phases: result.Phases{},
 		Ledger: &result.Ledger{}, // it says that incidents and harms are known
 	}
 	figures.SetStuck(r.StuckText())
+	for _, phase := range []string{"steady", "fault", "recovery"} {
+		if all, ok := r.Phases[phase]; ok {
+			figures.Phases[phase] = maps.Clone(all)
+			maps.DeleteFunc(figures.Phases[phase], func(name string, _ result.Number) bool { return name != "kept_throughput" && name != "p50" })
+		}
+	}
 	return figures
 }
 

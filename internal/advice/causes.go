@@ -31,9 +31,13 @@ type cause struct {
 	isGeneral bool
 }
 
-// listCauses returns the causes of a run's notable figures on all its seeds: those of the worst figure first, and then by size.
-func listCauses(runs []*result.Result, candidates []models.Cure) (list []cause) {
-	for _, f := range summary.ListFindings(runs[0], runs) {
+// listCauses returns the causes of what a report explains of a run and its other seeds: those of the worst figure first, and then by size.
+func listCauses(shown *result.Result, runs []*result.Result, candidates []models.Cure) (list []cause) {
+	if slices.ContainsFunc(runs, func(r *result.Result) bool { return r.Stuck != "" }) {
+		list = append(list, cause{figure: impact.Recovery, candidates: candidates, words: []string{string(impact.Stuck)}, isGeneral: true})
+	}
+
+	for _, f := range summary.ListFindings(shown, runs) {
 		isBrief := f.Harm == "" && f.Measure(f.FindWorst(runs)) < impact.BriefStop
 		if isBrief && impact.FindOpen(f.Run, f.Side) == nil {
 			continue

@@ -6,7 +6,6 @@ import (
 	"unicode"
 
 	"github.com/mqsim/mqsim/faults"
-	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/models"
 	"github.com/mqsim/mqsim/scenarios"
 )
@@ -21,11 +20,6 @@ func EvadesSchedule(sc *scenarios.Scenario, sys, changed *scenarios.System, set 
 	cuts := slices.ContainsFunc(sc.FaultsOf(sys.Name), func(f faults.Spec) bool { return len(f.Between)+len(f.Groups) > 0 })
 	m := models.Cure{Set: set}
 	return (reassigns && changes(m, "topic.replication.factor")) || (cuts && changes(m, "zones")) || sparesServers(sc, sys, changed)
-}
-
-// KeepsBrokers reports whether the schedule of a system rules out further brokers.
-func KeepsBrokers(sc *scenarios.Scenario, sys *scenarios.System) bool {
-	return sliceutil.Overlap(listSingledOut(sc, sys), brokerKinds)
 }
 
 // sparesServers reports whether a changed system has more servers of a kind that the scenario singles out, or servers outside all zones.

@@ -7,11 +7,9 @@
 package advice
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 
-	"github.com/mqsim/mqsim/internal/advice/migration"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/impact"
@@ -34,8 +32,8 @@ type Subject struct {
 	Others []*result.Result
 	// Candidates are in order of preference. Recommended has the parts of the broker's recommended setup.
 	Candidates, Recommended []models.Cure
-	// KeepsBrokers is what the function of that name says of the scenario.
-	KeepsBrokers bool
+	// CountAckReplicas returns how few replicas can have a message when the changed system acknowledges it.
+	CountAckReplicas func(set []string) int
 	// Configuration returns a text that identifies the system after some changes; "" if the scenario does not admit them.
 	Configuration func(set []string) string
 	// Run returns the figures of the scenario with some changes, for each seed; nil if a run was invalid or interrupted.
@@ -47,10 +45,13 @@ type Subject struct {
 // row is a change and its runs, one for each seed.
 type row struct {
 	models.Cure
-	runs  []*result.Result
+	runs []*result.Result
+	// worst has the highest value of each figure, so that a change is judged on all seeds.
 	worst result.WorstSeed
 	// credited is worst without the fall of a loss that the change is not meant for. Any change of timing can move a loss.
 	credited result.WorstSeed
+	// rejection says why it is no fix.
+	rejection i18n.Text
 }
 
 // table holds the state of one call of Tabulate.
@@ -60,7 +61,8 @@ type table struct {
 	figures   []impact.Figure // what a change should improve, the worst first
 	tried     []string        // the configurations that were rerun
 	helpful   []row
-	rejected  []row // they bring a new loss, or do not help
+	unsafe    []row // they help, but bring a new problem or do not recover
+	useless   []row // they may have run with only one seed
 }
 
 // Tabulate reruns the changes for the problems of a run. It returns the effects of those that help, and apart from them the
@@ -68,7 +70,7 @@ type table struct {
 func Tabulate(subject Subject, full bool) (helpful, rejected []result.Advice) {
 	t := &table{Subject: subject}
 	t.unchanged = t.newRow(models.Cure{}, append([]*result.Result{t.Result}, t.Others...))
-	causes := listCauses(t.unchanged.runs, t.Candidates)
+	causes := listCauses(t.Result.Shown(), t.unchanged.runs, t.Candidates)
 	for _, c := range causes {
 		if !slices.Contains(t.figures, c.figure) {
 			t.figures = append(t.figures, c.figure)
@@ -87,19 +89,20 @@ func Tabulate(subject Subject, full bool) (helpful, rejected []result.Advice) {
 	slices.SortStableFunc(t.helpful, func(a, b row) int { return rank(a.Cure) - rank(b.Cure) })
 	if full || slices.ContainsFunc(t.figures, isGrave) {
 		t.tryTogether(recommended, causes)
-		t.showInVain(recommended)
 	}
 
-	// The first row is the one that the web UI and "Try the fix" apply, so it lowers a loss if any does.
+	// The first row is the one that the web UI and "Try the fix" apply, so it has the fewest problems. Of such rows, it lowers a loss if any does.
 	losses := sliceutil.Filter(t.figures, impact.Figure.IsLoss)
 	if i := slices.IndexFunc(t.helpful, func(r row) bool { return r.beats(t.unchanged, losses) }); i > 0 {
 		t.helpful = slices.Concat(t.helpful[i:i+1], t.helpful[:i], t.helpful[i+1:])
 	}
+	slices.SortStableFunc(t.helpful, func(a, b row) int { return len(a.worst.Problems) - len(b.worst.Problems) })
+
 	for _, r := range t.helpful {
 		helpful = append(helpful, t.listEffects(r)...)
 	}
-	for i, r := range t.rejected {
-		if full || len(t.helpful)+i < maxRows {
+	for _, r := range slices.Concat(t.unsafe, t.useless) {
+		if !t.hasRow(t.helpful, r.Set) { // it has helped against another figure
 			rejected = append(rejected, t.describe(r))
 		}
 	}
@@ -107,7 +110,7 @@ func Tabulate(subject Subject, full bool) (helpful, rejected []result.Advice) {
 }
 
 func (t *table) newRow(m models.Cure, runs []*result.Result) row {
-	r := row{Cure: m, runs: runs, worst: impact.MeasureWorstSeed(runs)}
+	r := row{Cure: m, runs: runs, worst: impact.MeasureHighest(runs...)}
 	r.credited = r.worst
 	r.credited.Harms = maps.Clone(r.worst.Harms)
 	for _, f := range t.figures {
@@ -141,11 +144,11 @@ func (t *table) tryCauses(causes []cause, recommended models.Cure) {
 // isGrave reports whether a figure is one that the recommended setup is for: a loss, downtime or failed sends.
 func isGrave(f impact.Figure) bool { return f.Rank <= impact.RankFailed }
 
-// tryTogether adds the row of the recommended setup. That may prevent the loss which a rejected change brings alone, so those
+// tryTogether adds the row of the recommended setup. That may prevent the loss which an unsafe change brings alone, so those
 // changes get a second chance with it.
 func (t *table) tryTogether(recommended models.Cure, causes []cause) {
 	rivals := append([]row{t.unchanged}, t.helpful...)
-	if len(t.rejected) == 0 || !t.try(t.addMitigations(recommended, slices.Concat(t.helpful, t.rejected), causes), t.figures, rivals) {
+	if len(t.unsafe) == 0 || !t.try(t.addMitigations(recommended, slices.Concat(t.helpful, t.unsafe), causes), t.figures, rivals) {
 		t.try(t.addMitigations(recommended, t.helpful, causes), t.figures, rivals)
 	}
 }
@@ -173,34 +176,53 @@ func (t *table) tryAgainst(m models.Cure, f impact.Figure) bool {
 	return t.try(m, []impact.Figure{f}, rivals)
 }
 
-// try reruns a change, and adds its row if it beats each of some rows.
+// try reruns a change, and adds its row if it beats each of some rows, of which the unchanged one is first.
 // It reports whether the change is among the helpful ones.
 func (t *table) try(m models.Cure, figures []impact.Figure, rivals []row) bool {
 	configuration := t.Configuration(m.Set)
-	hasRow := slices.ContainsFunc(slices.Concat([]row{t.unchanged}, t.helpful, t.rejected), func(r row) bool { return t.Configuration(r.Set) == configuration })
-	if configuration == "" || hasRow {
+	if configuration == "" || t.hasRow(slices.Concat([]row{t.unchanged}, t.helpful, t.unsafe), m.Set) {
 		return false
 	}
 	t.tried = sliceutil.AppendNew(t.tried, configuration)
 
-	if slices.ContainsFunc(rivals, func(rival row) bool { return !t.mayBeat(m, rival, figures) }) {
+	if !t.mayBeat(m, t.unchanged, figures) {
+		t.noteUseless(m, figures[0].FindWorst(t.unchanged.runs).Seed)
+		return false
+	}
+	if slices.ContainsFunc(rivals[1:], func(rival row) bool { return !t.mayBeat(m, rival, figures) }) {
 		return false
 	}
 	m, ok := t.guardAgainstPause(m)
 	if !ok {
 		return false
 	}
-	r, ok := t.rerun(m)
+	r, ok := t.rerun(m, t.listSeeds()...)
+	if ok && !r.beats(t.unchanged, figures) {
+		t.noteUseless(m, t.listSeeds()...)
+	}
 	if !ok || slices.ContainsFunc(rivals, func(rival row) bool { return !r.beats(rival, figures) }) {
 		return false
 	}
 
-	if t.addsLoss(r) {
-		t.rejected = append(t.rejected, r)
+	if r.rejection = t.findDanger(r); !r.rejection.IsZero() {
+		t.unsafe = append(t.unsafe, r)
 		return false
 	}
 	t.helpful = append(t.helpful, r)
 	return true
+}
+
+// hasRow reports whether one of some rows has the configuration that some changes give.
+func (t *table) hasRow(rows []row, set []string) bool {
+	return slices.ContainsFunc(rows, func(r row) bool { return t.Configuration(r.Set) == t.Configuration(set) })
+}
+
+// noteUseless keeps a change that has not helped with the seeds that it has run with.
+func (t *table) noteUseless(m models.Cure, seeds ...uint64) {
+	if r, ok := t.rerun(m, seeds...); ok && !t.hasRow(t.useless, m.Set) {
+		r.rejection = i18n.T("it does not clearly help")
+		t.useless = append(t.useless, r)
+	}
 }
 
 // mayBeat reports whether a change improves a figure on the seed on which a row has most of it. The worst of all seeds can
@@ -223,49 +245,38 @@ func (r row) beats(other row, figures []impact.Figure) bool {
 	return slices.ContainsFunc(figures, func(f impact.Figure) bool { return r.improves(other, f) })
 }
 
-// recovers reports whether the cluster and its clients do so with every seed.
-func (r row) recovers() bool {
-	isStuck := slices.ContainsFunc(r.runs, func(run *result.Result) bool { return run.Stuck != "" })
-	return !isStuck && !r.worst.Writes.Unrecovered && !r.worst.Reads.Unrecovered
-}
-
-// addsLoss reports whether a row brings a new loss. Skipping the messages that a consumer could never process is none.
-func (t *table) addsLoss(r row) bool {
-	if r.Drops {
+// findDanger says why a row that helps must not be offered. It returns the zero Text if it may be.
+func (t *table) findDanger(r row) (danger i18n.Text) {
+	if r.Drops { // skipping the messages that a consumer could never process is no new loss
 		r.worst.Harms = maps.Clone(r.worst.Harms)
 		delete(r.worst.Harms, "skipped")
 	}
-	return impact.AddsLoss(t.unchanged.worst, r.worst)
+	switch {
+	case impact.AddsLoss(t.unchanged.worst, r.worst):
+		return i18n.T("it brings a new or larger loss")
+	case !impact.Recovers(r.worst):
+		return i18n.T("the cluster or its clients do not recover")
+	}
+
+	for _, kind := range sliceutil.Without(r.worst.Problems, t.unchanged.worst.Problems) {
+		if ground := impact.FindGround(kind); !ground.Figure.IsLoss() { // AddsLoss has weighed those
+			return ground.Label.Text()
+		}
+	}
+	return danger
 }
 
-// rerun runs a change with every seed of the report.
-func (t *table) rerun(m models.Cure) (r row, ok bool) {
-	var seeds []uint64
-	for _, run := range t.unchanged.runs {
-		seeds = append(seeds, run.Seed)
-	}
+func (t *table) listSeeds() []uint64 {
+	return sliceutil.Map(t.unchanged.runs, func(r *result.Result) uint64 { return r.Seed })
+}
+
+// rerun runs a change with some seeds.
+func (t *table) rerun(m models.Cure, seeds ...uint64) (r row, ok bool) {
 	runs := t.Run(m.Set, seeds...)
 	if runs == nil {
 		return row{}, false
 	}
 	return t.newRow(m, runs), true
-}
-
-// showInVain adds the recommended setup to a table without rows. It tells the reader that the setup is not what matters.
-func (t *table) showInVain(recommended models.Cure) {
-	if len(t.helpful)+len(t.rejected) > 0 || len(recommended.Set) == 0 {
-		return
-	}
-	r, ok := t.rerun(recommended)
-	if !ok || impact.ImprovesAny(t.unchanged.credited, r.credited) {
-		return
-	}
-
-	r.Note = i18n.Text{}
-	if t.KeepsBrokers {
-		r.Note = i18n.T("More brokers were not tried, because the faults would spare them.")
-	}
-	t.rejected = append(t.rejected, r)
 }
 
 // FailoverTime is how long a pause outlasts its detection, so that another broker has taken over when it ends.
@@ -289,60 +300,4 @@ func (t *table) guardAgainstPause(m models.Cure) (guarded models.Cure, ok bool) 
 	guarded = t.reduce(m.Plus(*m.Companion))
 	guarded.Against = slices.Concat(m.Against, m.Companion.Against)
 	return guarded, len(guarded.Set) > 0 && !addsLoss(guarded)
-}
-
-// describe returns a row as a result keeps it.
-func (t *table) describe(r row) result.Advice {
-	a := result.Advice{
-		Action: r.Action, TradeOff: r.TradeOff, Note: r.Note, Plan: migration.Describe(t.Result.Model, r.Cure),
-		Without: t.unchanged.worst, With: r.worst,
-	}
-	if a.Plan != nil {
-		a.Action = cmp.Or(a.Action, migration.Word(t.Result.Config.Set["version"], r.Cure))
-		a.TradeOff = r.Leading(migration.Select(r.Set)).TradeOff // the default report prints only the first
-	}
-	for _, change := range r.Set {
-		a.Set = append(a.Set, models.ChangePath(t.Result.System, change))
-	}
-	for _, run := range r.runs {
-		a.Seeds = append(a.Seeds, run.Seed)
-	}
-	a.Stuck = !r.recovers() && t.unchanged.recovers()
-
-	// The table has no column for a lower throughput, unless it comes from failed sends.
-	before, after := t.Result.Metrics, r.runs[0].Metrics
-	if impact.IsClearlyLess(after["throughput"], before["throughput"]) && impact.IsClearlyLess(after["attempted"], before["attempted"]) {
-		a.Price = []result.Change{{Metric: "throughput", Before: before["throughput"], After: after["throughput"], Better: 1}}
-	}
-	return a
-}
-
-// listEffects returns an entry for each metric that a row improves.
-func (t *table) listEffects(r row) (list []result.Advice) {
-	common := t.describe(r)
-	if common.Plan != nil { // the notes of its settings are steps on a running cluster
-		common.Note = r.Only(migration.Select(r.Set)).Note
-	}
-	for _, f := range t.figures {
-		isListed := slices.ContainsFunc(list, func(a result.Advice) bool { return a.For == f.Target() })
-		if isListed || !r.improves(t.unchanged, f) {
-			continue
-		}
-
-		shown := 0 // the run that stands for the figure
-		if f.Measure(t.Result) == 0 {
-			shown = slices.Index(t.unchanged.runs, f.FindWorst(t.unchanged.runs))
-		}
-
-		a := common
-		a.For = f.Target()
-		a.Seeds = slices.Concat(common.Seeds[shown:], common.Seeds[:shown])
-		a.Before, a.After = f.Value(t.unchanged.runs[shown]), f.Value(r.runs[shown])
-		a.Worst = f.Value(f.FindWorst(r.runs))
-		if in := impact.FindLongest(t.unchanged.runs[shown], f.Side, f.Kind); in != nil {
-			a.Open = in.Open
-		}
-		list = append(list, a)
-	}
-	return list
 }

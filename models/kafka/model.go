@@ -32,6 +32,14 @@ func (Model) Name() string { return "kafka" }
 // Table lists settings, versions and quirks.
 func (Model) Table() *models.Table { return profile.Table() }
 
+// CountAckReplicas is min.insync.replicas if the producer waits for the ISR, which can shrink to that size.
+func (Model) CountAckReplicas(set *models.Resolved) int {
+	if set.Str(models.ProducerSection, "acks") != "all" && !profile.Idempotent(set) {
+		return 1
+	}
+	return int(set.Int(models.Topic, "min.insync.replicas"))
+}
+
 // Build installs ZooKeeper or controllers, brokers and an operator's machine. Nothing runs before Cluster.Start.
 func (Model) Build(w *sim.World, cfg *models.Config) (models.Cluster, error) {
 	c := &Cluster{w: w, cfg: cfg, truth: invariants.New(w), controller: -1, streams: map[string]int{}, broken: mutations.In(w, "kafka")}

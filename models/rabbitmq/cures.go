@@ -384,7 +384,8 @@ func (c *Cluster) clusterMitigations() []models.Cure {
 			"policy.ha-promote-on-failure=when-synced").Noting(onePolicy).If(mirrored),
 		pauseMinority("lost", "skipped", "duplicates"),
 		pauseMinority(models.AgainstReads...).Given("split-brain"),
-		// No metric measures a lasting split. Mirrored queues accept messages on both sides, and autoheal discards those of one (partitions.md).
+		pauseMinority(models.AgainstSplit...).For("stuck"),
+		// Mirrored queues accept messages on both sides, and autoheal discards those of one (partitions.md).
 		// A running cluster can have policies that no file shows, so it never replaces a mode that pauses one side.
 		models.Mitigation(nil,
 			"after a split, the nodes of one side restart and lose their transient messages; they also discard the acknowledged messages of mirrored queues",

@@ -47,6 +47,19 @@ func (Model) Name() string { return "rabbitmq" }
 // Table lists settings, versions and quirks.
 func (Model) Table() *models.Table { return profile.Table() }
 
+// CountAckReplicas is a majority of the members of a quorum queue or a stream. A classic queue goes on without its mirrors.
+func (Model) CountAckReplicas(set *models.Resolved) int {
+	members := set.Int(models.Topology, "nodes")
+	switch set.Str(models.Queue, "x-queue-type") {
+	case "quorum":
+		members = min(members, set.Int(models.Queue, "x-quorum-initial-group-size"))
+	case "stream":
+	default:
+		return 1
+	}
+	return int(members/2 + 1)
+}
+
 // Build installs the nodes and an operator's machine. Nothing runs before Cluster.Start.
 func (Model) Build(w *sim.World, cfg *models.Config) (models.Cluster, error) {
 	c := &Cluster{w: w, cfg: cfg, stats: stats.New(w)}

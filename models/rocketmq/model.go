@@ -30,6 +30,25 @@ func (Model) Name() string { return "rocketmq" }
 // Table lists settings, versions and quirks.
 func (Model) Table() *models.Table { return profile.Table() }
 
+// CountAckReplicas counts the replicas for which a master waits, even after the others have failed.
+func (Model) CountAckReplicas(set *models.Resolved) int {
+	mode, members := set.Str(models.Topology, "mode"), 1+set.Int(models.Topology, "slaves")
+	needed := int64(2)
+	switch {
+	case mode == "dledger":
+		needed = members/2 + 1
+	case mode == "controller" && set.Bool(models.Broker, "allAckInSyncStateSet"):
+		needed = set.Int(models.Broker, "minInSyncReplicas")
+	case mode != "controller" && set.Str(models.Broker, "brokerRole") != "SYNC_MASTER":
+		needed = 1
+	case mode == "acting-master" && set.Bool(models.Broker, "enableAutoInSyncReplicas"):
+		needed = set.Int(models.Broker, "minInSyncReplicas")
+	case set.Has(models.Broker, "inSyncReplicas"):
+		needed = set.Int(models.Broker, "inSyncReplicas")
+	}
+	return int(min(needed, members))
+}
+
 // Build installs NameServers, brokers and an operator's machine. Nothing runs before Cluster.Start.
 func (Model) Build(w *sim.World, cfg *models.Config) (models.Cluster, error) {
 	c := &Cluster{w: w, cfg: cfg, names: profile.Groups(cfg.Set)}

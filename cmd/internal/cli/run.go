@@ -67,7 +67,7 @@ func (a *app) runCommand() *cobra.Command {
 	fs := c.Flags()
 	a.seedFlag(fs, &o.seed)
 	fs.Var(&o.seeds, "seeds", a.say(seedForms,
-		i18n.T("check the expectations on each of these `SEEDS`, and show the median and range")))
+		i18n.T("check the expectations on each of these `SEEDS`, and show the worst, with the median and range")))
 	fs.UintVar(&o.otherSeeds, "other-seeds", 0, a.say("repeat the run with `N` further seeds, to show the range of its figures (default: up "+
 		"to 9, fewer for a heavy scenario)"))
 	fs.StringVarP(&o.pattern, "match", "k", "", a.say("only scenarios whose name contains `PATTERN` (or matches it, with * or ?)"))
@@ -231,9 +231,15 @@ func (o *runOptions) chooseEffort(c *cobra.Command, opt *runner.Options, to []si
 	}
 
 	opt.Ablate = opt.Advice != runner.NoAdvice
-	if !o.timeline && !o.verbose && allIn(to, "table") { // the default table prints less than the other forms
+	isBrief := !o.timeline && !o.verbose && allIn(to, "table") // the default table prints less than the other forms
+	if isBrief {
 		opt.VetoOnly, opt.AdviseOn = true, report.Explained
 	}
+
+	// A report has to describe the seed that was named, or whose events are recorded. The summary table of cases explains none.
+	isAboutOneSeed := slices.ContainsFunc([]string{"seed", "picture", "trace", "history", "data-dir"}, c.Flags().Changed)
+	isOnlySummary := isBrief && overview && !slices.ContainsFunc(opt.Scenarios, func(s *scenarios.Scenario) bool { return !isCase(s) })
+	opt.ShowWorst = !isAboutOneSeed && !isOnlySummary
 }
 
 func isCase(s *scenarios.Scenario) bool { return s.Case != nil }

@@ -105,6 +105,26 @@ func Word(version string, m models.Cure) i18n.Text {
 	return i18n.Join(parts, ", ")
 }
 
+// Label is "controller mode + 4 more". The main change of a migration is its first one that is no fix.
+func Label(m models.Cure) i18n.Text {
+	c := spelling.Parse(Select(m.Set)[0])
+	kind := classify(c)
+	main := wordGoal(kind, c)
+	switch {
+	case kind == "controller":
+		main = i18n.T("controller mode")
+	case kind == "version" && m.UpgradesClients:
+		main = wordGoal("clients", c)
+	}
+
+	// A setting that both kinds of clients get counts once.
+	names := sliceutil.SortedSet(sliceutil.Map(m.Set, func(change string) string { return spelling.Parse(change).Name }))
+	if len(names) == 1 {
+		return main
+	}
+	return i18n.Textf("%s + %d more", main, len(names)-1)
+}
+
 // goals word changes without their keys. They include the settings on which the result of a plan depends.
 var goals = map[string]i18n.Msg{
 	"mode=acting-master":          "slaves that act for a failed master",

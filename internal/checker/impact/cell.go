@@ -16,11 +16,6 @@ func MeasureWorseSide(r *result.Result) result.Service {
 	return slices.MaxFunc([]result.Service{writes, reads}, compareServices)
 }
 
-// FindLeastAvailable returns the first of some runs that did not recover, or else that with the lowest availability.
-func FindLeastAvailable(runs []*result.Result) *result.Result {
-	return slices.MaxFunc(runs, func(a, b *result.Result) int { return compareServices(MeasureWorseSide(a), MeasureWorseSide(b)) })
-}
-
 // compareServices orders from the mildest to the worst.
 func compareServices(a, b result.Service) int {
 	switch {
@@ -32,16 +27,14 @@ func compareServices(a, b result.Service) int {
 	return -1
 }
 
-// HasAvailability reports whether a run has measured that of either side. It has none if no message was due.
-func HasAvailability(r *result.Result) bool {
-	names := []string{"write_availability", "read_availability"}
+// HasAvailability reports whether a run has measured that of a side. It has none if no message was due.
+func HasAvailability(r *result.Result, side result.Side) bool {
+	suffix := "_availability"
 	if r.Metrics.HasEarlierMeasure() {
-		names = []string{"write_served", "read_served"}
+		suffix = "_served"
 	}
-	return slices.ContainsFunc(names, func(name string) bool {
-		availability, isMeasured := r.Metrics[name]
-		return isMeasured && !availability.IsNever()
-	})
+	availability, isMeasured := r.Metrics[string(side)+suffix]
+	return isMeasured && !availability.IsNever()
 }
 
 // Undelivered are the harms by which an acknowledged message never arrives.

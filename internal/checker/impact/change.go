@@ -3,6 +3,7 @@ package impact
 import (
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -16,15 +17,23 @@ func (f Figure) Key() string {
 	return f.Target()
 }
 
-// MeasureWorstSeed returns, for each figure of the table, the highest value that any of some runs has.
-func MeasureWorstSeed(runs []*result.Result) result.WorstSeed {
+// MeasureHighest returns, for each figure of the table, the highest value that any of some runs has, and the problems of all.
+func MeasureHighest(runs ...*result.Result) result.WorstSeed {
 	worst := result.WorstSeed{Writes: MeasureWorst(runs, result.WriteSide), Reads: MeasureWorst(runs, result.ReadSide), Harms: result.Metrics{}}
 	for _, f := range figures {
 		if n := f.Measure(f.FindWorst(runs)); f.Harm != "" && n > 0 {
 			worst.Harms[f.Key()] = n
 		}
 	}
+	for _, r := range runs {
+		worst.Problems = sliceutil.AppendNew(worst.Problems, ListKinds(r)...)
+	}
 	return worst
+}
+
+// Recovers reports whether the cluster and its clients do so.
+func Recovers(s result.WorstSeed) bool {
+	return !slices.Contains(s.Problems, Stuck) && !s.Writes.Unrecovered && !s.Reads.Unrecovered
 }
 
 // IsClearlyLess reports whether a figure has fallen by over a fifth. Any change of timing can move it by a tenth.
@@ -32,6 +41,9 @@ func IsClearlyLess(after, before result.Number) bool { return after < before-bef
 
 // Improves reports whether a change leaves clearly less of a figure.
 func (f Figure) Improves(without, with result.WorstSeed) bool {
+	if f == Recovery {
+		return !Recovers(without) && Recovers(with)
+	}
 	if f.Harm != "" {
 		return IsClearlyLess(with.Harms[f.Key()], without.Harms[f.Key()])
 	}
@@ -48,11 +60,6 @@ func (f Figure) Improves(without, with result.WorstSeed) bool {
 	return isMoreAvailable || IsClearlyLess(after.PeakLag, before.PeakLag)
 }
 
-// ImprovesAny reports whether a change leaves clearly less of any loss, downtime or failed sends, notable or not.
-func ImprovesAny(without, with result.WorstSeed) bool {
-	return slices.ContainsFunc(figures, func(f Figure) bool { return f.Rank <= RankFailed && f.Improves(without, with) })
-}
-
 // isShorter reports whether a period has ended, and is clearly shorter than another: by a fifth, and by a second.
 func isShorter(after, before result.Extent) bool {
 	return !after.Open && IsClearlyLess(after.Length, before.Length) && after.Length+result.Int(1) <= before.Length
@@ -67,7 +74,7 @@ func AddsLoss(without, with result.WorstSeed) bool {
 		if !f.IsLoss() || (f.Rank == RankErased && before == 0 && missedMessages) {
 			return false
 		}
-		chance := min(before, result.Int(fewMessages)) // any change of timing moves a few messages
+		chance := min(before, result.Int(FewMessages)) // any change of timing moves a few messages
 		return IsClearlyLess(before, after) && after > before+chance
 	})
 }

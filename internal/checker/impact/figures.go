@@ -53,6 +53,9 @@ var figures = []Figure{
 	{Harm: result.HarmReordered, Metric: "reordered", Rank: RankMinor},
 }
 
+// Recovery stands for a cluster that does not recover. A table has no column for that, but a fix can end it.
+var Recovery = Figure{Metric: Metric, Rank: RankDown}
+
 // FigureOf returns the figure of a kind that KindOf can return.
 func FigureOf(kind result.HarmKind) Figure {
 	return figures[slices.IndexFunc(figures, func(f Figure) bool { return f.Harm == kind })]
@@ -60,6 +63,9 @@ func FigureOf(kind result.HarmKind) Figure {
 
 // Measure returns the number of messages, or the length of the longest incident. It decides what a report explains.
 func (f Figure) Measure(r *result.Result) result.Number {
+	if f == Recovery {
+		return result.Int(int64(len(Filter(Objections(r), Stuck))))
+	}
 	if f.Harm != "" {
 		return result.Int(Count(r, f.Harm))
 	}
@@ -86,8 +92,8 @@ func (f Figure) Target() string { return cmp.Or(f.Metric, string(f.Harm)) }
 // BriefStop is the downtime of a second or two that any failover has. It needs no fix.
 const BriefStop result.Number = 3_000_000 // 3 s
 
-// fewMessages is about as many as are in flight when a server crashes.
-const fewMessages = 10
+// FewMessages is about as many as are in flight when a server crashes.
+const FewMessages = 10
 
 // Threshold returns from how many messages a harm that destroys no data gets a cause in the report and a fix in the advice:
 // from ten, from one percent of a smaller run, and from the first if an expectation names its metric.
@@ -96,9 +102,9 @@ func Threshold(r *result.Result, metric string) result.Number {
 		return result.Int(1)
 	}
 	if attempted := r.Metrics["attempted"]; attempted > 0 {
-		return min(result.Int(fewMessages), attempted/100)
+		return min(result.Int(FewMessages), attempted/100)
 	}
-	return result.Int(fewMessages)
+	return result.Int(FewMessages)
 }
 
 func expects(r *result.Result, metric string) bool {
@@ -140,8 +146,8 @@ func isReorderedByFailure(h result.Harm) bool {
 	return h.Kind == result.HarmReordered && slices.ContainsFunc(h.Reasons, func(why result.Reason) bool { return why.Host != "" })
 }
 
-// startsBehind reports whether consumer lag is the starting point of a failure scenario, and not its outcome.
-func startsBehind(r *result.Result) bool {
+// StartsBehind reports whether consumer lag is the starting point of a failure scenario, and not its outcome.
+func StartsBehind(r *result.Result) bool {
 	fromStart := func(in result.Incident) bool { return in.Kind == result.Lagging && in.From <= 0 }
 	later := func(f result.Fault) bool { return f.From > 0 }
 	return slices.ContainsFunc(r.Incidents, fromStart) && slices.ContainsFunc(r.Faults, later) && !expects(r, "peak_lag")

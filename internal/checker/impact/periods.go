@@ -31,22 +31,30 @@ func (list Periods) Total() (total result.Number) {
 	return total
 }
 
+// Without returns the parts of the periods, which must be in order of time, that none of some others covers.
+func (list Periods) Without(others Periods) (rest Periods) {
+	others = others.Join(0)
+	for _, p := range list {
+		for _, o := range others {
+			if o[0] >= p[1] || o[1] <= p[0] {
+				continue
+			}
+			if o[0] > p[0] {
+				rest = append(rest, [2]result.Number{p[0], o[0]})
+			}
+			p[0] = o[1]
+		}
+		if p[0] < p[1] {
+			rest = append(rest, p)
+		}
+	}
+	return rest
+}
+
 // ListPeriods returns all occurrences of some incidents.
 func ListPeriods(incidents ...*result.Incident) (list Periods) {
 	for _, in := range incidents {
 		list = append(append(list, in.Occurrences...), [2]result.Number{in.From, in.To})
-	}
-	return list
-}
-
-// ListDisruptions returns the incidents of a run that a report tells. It leaves out the lag of a scenario
-// that begins with a backlog.
-func ListDisruptions(r *result.Result) (list []*result.Incident) {
-	withoutLag := startsBehind(r)
-	for i := range r.Incidents {
-		if in := &r.Incidents[i]; in.Kind != result.Lagging || !withoutLag {
-			list = append(list, in)
-		}
 	}
 	return list
 }

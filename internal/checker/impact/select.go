@@ -4,10 +4,11 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file has the rule by which harms are selected. The report tells them, and the runner explains their seeds.
+// This file has the rules by which a seed and its harms are selected. The report tells them, and the runner explains their seeds.
 
 // Finding is a notable harm, with the run that stands for it.
 type Finding struct {
@@ -17,24 +18,51 @@ type Finding struct {
 	Open bool
 }
 
-// Select returns each harm that is notable in some run of a system: the losses by size, and then the others, those of the
-// chosen run first. The run of a harm is the chosen one if it is notable there, and otherwise the one that has most of it.
-// The runs include the chosen one.
+// FindWorstRun returns the first of some runs that is worst, or nil if there is none. Every table shows that run.
+func FindWorstRun(runs []*result.Result) (worst *result.Result) {
+	var highest []int64
+	for _, r := range runs {
+		if own := weigh(r); slices.Compare(own, highest) > 0 {
+			worst, highest = r, own
+		}
+	}
+	return worst
+}
+
+// weigh returns what makes a run bad, the gravest first.
+func weigh(r *result.Result) []int64 {
+	var failed, missing int64
+	if r.Verdict == result.Fail {
+		failed = 1
+	}
+	for _, f := range figures {
+		if f.Rank == RankLoss {
+			missing += Count(r, f.Harm)
+		}
+	}
+
+	writes, _ := MeasureService(r, result.WriteSide)
+	reads, _ := MeasureService(r, result.ReadSide)
+	return []int64{
+		failed, missing, int64(len(ListKinds(r))), Count(r, result.HarmDiscarded),
+		int64(writes.Unavailable + reads.Unavailable), int64(writes.Down.Length + reads.Down.Length), Count(r, result.HarmFailed),
+	}
+}
+
+// Select returns the harms that are notable in the chosen run, and the problems that only other runs have, each with the run that
+// has most of it. The losses are first, by size, and those of other runs last. The runs include the chosen one.
 func Select(chosen *result.Result, runs []*result.Result) (list []Finding) {
 	for _, f := range figures {
-		notable := slices.DeleteFunc(slices.Clone(runs), func(r *result.Result) bool {
-			// Whether a stored message waited during an outage of writes is chance, and adds nothing to the table.
-			withWrites := r != chosen && f.Side == result.ReadSide && f.Kind == result.Down && !Exceeds(f.Measure(r), r.Metrics["write_outage"])
-			return !f.IsNotable(r) || withWrites
-		})
+		isProblem := f.IsLoss() || f.Harm == result.HarmWaiting
+		notable := sliceutil.Filter(runs, func(r *result.Result) bool { return (r == chosen || isProblem) && f.IsNotable(r) })
 		open := slices.DeleteFunc(slices.Clone(runs), func(r *result.Result) bool { return FindOpen(r, f.Side) == nil })
 		isOpenElsewhere := f.Kind == result.Down && len(open) > 0 && FindOpen(chosen, f.Side) == nil
 
 		switch {
-		case len(notable) == 0 || (f.Kind == result.Lagging && startsBehind(chosen)):
+		case len(notable) == 0 || (f.Kind == result.Lagging && StartsBehind(chosen)):
 		case slices.Contains(notable, chosen):
 			list = append(list, Finding{Figure: f, Run: chosen})
-		case !isOpenElsewhere:
+		default:
 			list = append(list, Finding{Figure: f, Run: f.FindWorst(notable)})
 		}
 		if isOpenElsewhere {

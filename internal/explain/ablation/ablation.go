@@ -43,7 +43,7 @@ type Subject struct {
 	Vary func(setting, value string) []Rerun
 	// Correct repeats the run with a safer value of a setting. It returns nil if there is none.
 	Correct func(setting, value string) *result.Result
-	// VetoOnly leaves out the reruns that cannot change a reason, and with them all necessary conditions.
+	// VetoOnly keeps only the reruns that can change a reason, or show that a finding takes several faults.
 	VetoOnly bool
 }
 
@@ -68,8 +68,9 @@ func Check(subject Subject) {
 	s.checkTimers()
 	s.checkLossSettings()
 	s.traceOrigins(without)
-	if !s.VetoOnly {
-		for i, x := range s.Factors {
+	for i, x := range s.Factors {
+		isOneOfSeveralFaults := x.Kind == result.ConditionFault && !s.isOnlyFault(x)
+		if !s.VetoOnly || isOneOfSeveralFaults {
 			s.addCondition(x, without[i])
 		}
 	}

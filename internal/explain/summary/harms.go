@@ -115,7 +115,9 @@ func (c *composer) tellHarm(f finding) {
 	}
 	slices.SortStableFunc(told, func(a, b *share) int { return a.findPeriod()[0].Cmp(b.findPeriod()[0]) })
 	for _, s := range told {
-		line := c.addLine(f.Run, s.word(f.Run, f.Harm))
+		line := s.word(f.Run, f.Harm)
+		line.Cause = addSentence(line.Cause, wordJointFaults(f.Run, s.harm.Needs))
+		line = c.addLine(f.Run, line)
 		if f.Rank == impact.RankLoss {
 			c.Losses = append(c.Losses, line)
 		}
@@ -166,7 +168,7 @@ func (s *share) word(r *result.Result, kind result.HarmKind) (line result.BlockL
 		list := sliceutil.Map(s.periods, wordPeriod)
 		times = i18n.Textf("during %s", i18n.List(list))
 	} else if n == 1 && isOfAcks {
-		times = i18n.T("then")
+		times = i18n.T("in this period")
 	}
 	if isOfAcks && !times.IsZero() {
 		format := i18n.Msg("acknowledged %[1]s")
@@ -213,9 +215,9 @@ func (c *composer) isPartOfWaits(f finding, shares []*share) bool {
 	}
 
 	var during, alike int64
-	for _, in := range c.incidents {
+	for _, in := range c.listToldIncidents() {
 		switch {
-		case f.Run != c.Chosen || !slices.ContainsFunc(c.waits, func(w *wait) bool { return w.isPartOf(in) }):
+		case f.Run != c.Chosen:
 		case f.Harm == result.HarmFailed && (!isSlow(in) || in.Failed > in.Messages/2):
 			during += in.Failed
 		case f.Harm == result.HarmWeak:
@@ -232,24 +234,9 @@ func (c *composer) isPartOfWaits(f finding, shares []*share) bool {
 	return result.Int(max(during, alike)) >= mostOf(f.Measure(f.Run))
 }
 
-// tellSideEffects tells what follows from the harms, and has no reason of its own.
-func (c *composer) tellSideEffects() {
+// tellDeliveredAnyway warns of the failed sends that a consumer has received.
+func (c *composer) tellDeliveredAnyway() {
 	r := c.Chosen
-
-	// Consumers get nothing only during downtime, or while messages are lost or skipped. No incident has the latter, since nothing waited.
-	var down impact.Periods
-	for i := range r.Incidents {
-		if in := &r.Incidents[i]; in.Kind == result.Down {
-			down = append(down, impact.ListPeriods(in)...)
-		}
-	}
-	reads := impact.MeasureSides(r).Reads
-	hasMissing := impact.Count(r, result.HarmLost)+impact.Count(r, result.HarmSkipped) > 0
-	if r.Ledger != nil && hasMissing && reads >= 2*down.Total()+briefBreak {
-		length := wordLength(reads - down.Total())
-		c.addLine(r, result.BlockLine{What: i18n.Textf("a partition or queue delivered nothing for %s, because its messages were lost or skipped", length)})
-	}
-
 	var delivered int64
 	for _, flow := range r.Flow {
 		if flow.Told == "unknown" && flow.Received != "never" {

@@ -9,7 +9,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file words the heading: whether messages were lost, and then the downtime of the table. A worse seed gets the same words.
+// This file words the heading: whether messages were lost, and then the downtime of the table.
 
 // losses are the harms with which a heading begins.
 var losses = []result.HarmKind{result.HarmLost, impact.Expired, result.HarmSkipped, result.HarmCorrupted, result.HarmPhantom, result.HarmDiscarded}
@@ -17,7 +17,7 @@ var losses = []result.HarmKind{result.HarmLost, impact.Expired, result.HarmSkipp
 const unrecovered i18n.Msg = "%s did not recover"
 
 // wordHeading counts the losses of the chosen run. A kind that only other seeds have is counted for the worst of them.
-func (c *composer) wordHeading() result.Text {
+func (c *composer) wordHeading() {
 	var own, elsewhere result.Text
 	for _, kind := range losses {
 		worst := impact.FigureOf(kind).FindWorst(c.Runs)
@@ -28,36 +28,39 @@ func (c *composer) wordHeading() result.Text {
 		}
 	}
 
-	heading := i18n.Chain(semicolon, cmp.Or(i18n.Chain(semicolon, own, elsewhere), c.wordNoLoss()), wordDowntime(c.Chosen))
-	for _, kind := range []result.HarmKind{result.HarmWaiting, result.HarmWeak} {
-		if n := impact.Count(c.Chosen, kind); n > 0 {
-			heading = i18n.Chain(semicolon, heading, wordHarm(c.Chosen, kind, n))
-		}
+	c.Messages = i18n.Chain(semicolon, own, elsewhere)
+	if c.Messages.IsZero() {
+		c.Messages, c.IsLossFree = c.wordNoLoss()
 	}
-	if c.NameSeeds {
-		return i18n.Textf(brackets, heading, wordSeed(c.Chosen))
+	if n := impact.Count(c.Chosen, result.HarmWaiting); n > 0 {
+		c.Messages, c.IsLossFree = i18n.Chain(semicolon, c.Messages, wordHarm(c.Chosen, result.HarmWaiting, n)), false
 	}
-	return heading
+
+	heading := i18n.Chain(semicolon, c.Messages, wordDowntime(c.Chosen))
+	if n := impact.Count(c.Chosen, result.HarmWeak); n > 0 {
+		heading = i18n.Chain(semicolon, heading, wordHarm(c.Chosen, result.HarmWeak, n))
+	}
+	c.Heading = i18n.Typeset(heading)
 }
 
 // harmlessReleases are the reasons for which an undelivered message is still there, or was never meant to arrive.
 var harmlessReleases = []string{"filtered", "compacted", "dead-lettered", "aborted"}
 
 // wordNoLoss is for a system whose seeds have none of the losses. Messages can be missing all the same.
-func (c *composer) wordNoLoss() result.Text {
+func (c *composer) wordNoLoss() (text result.Text, isLossFree bool) {
 	r := c.Chosen
 	_, isMeasured := r.Metrics["lost"]
 	switch {
 	case len(r.Missed) > 0:
-		return i18n.T("a subscriber missed messages")
+		return i18n.T("a subscriber missed messages"), false
 	case !isMeasured || r.Verdict == result.Invalid || c.HasInvalidRuns || len(r.InvalidSeeds()) > 0 || slices.Contains(r.LowerBounds, "lost"):
-		return i18n.T("a loss cannot be ruled out")
+		return i18n.T("a loss cannot be ruled out"), false
 	case hasReleased(r):
-		return i18n.T("some messages were not delivered, as configured")
+		return i18n.T("some messages were not delivered, as configured"), false
 	case c.alone:
-		return i18n.T("no message was lost in this run")
+		return i18n.T("no message was lost in this run"), true
 	}
-	return i18n.T("no message was lost")
+	return i18n.T("no message was lost"), true
 }
 
 // hasReleased reports whether the ledger no longer expects some messages that are gone, such as purged ones.
@@ -188,31 +191,4 @@ func wordExtent(e result.Extent) result.Text {
 		return i18n.Textf("at least %s", wordLength(e.Length))
 	}
 	return wordLength(e.Length)
-}
-
-// isClearlyWorse reports whether a figure is over one and a half times another. The table's ranges have the smaller differences.
-func isClearlyWorse(a, b result.Number) bool { return a > b+b/2 }
-
-// tellWorseSeeds adds a line for the seed with most of each loss, and for that with the longest downtime, if they are clearly worse.
-func (c *composer) tellWorseSeeds() {
-	worse := map[*result.Result]result.Text{}
-	for _, kind := range losses {
-		worst := impact.FigureOf(kind).FindWorst(c.Runs)
-		if own, most := impact.Count(c.Chosen, kind), impact.Count(worst, kind); own > 0 && isClearlyWorse(result.Int(most), result.Int(own)) {
-			worse[worst] = i18n.Chain(comma, worse[worst], wordHarm(worst, kind, most))
-		}
-	}
-
-	longest := slices.MaxFunc(c.Runs, func(a, b *result.Result) int { return measureDowntime(a).Cmp(measureDowntime(b)) })
-	isLonger := measureDowntime(longest) >= impact.BriefStop && isClearlyWorse(measureDowntime(longest), measureDowntime(c.Chosen))
-	hasEnded := impact.FindOpen(c.Chosen, result.WriteSide) == nil && impact.FindOpen(c.Chosen, result.ReadSide) == nil
-	if isLonger && hasEnded && !slices.Contains(c.toldSeeds, longest.Seed) {
-		worse[longest] = i18n.Chain(semicolon, worse[longest], wordDowntime(longest))
-	}
-
-	for _, r := range c.Runs {
-		if what, ok := worse[r]; ok {
-			c.addLine(r, result.BlockLine{What: i18n.Typeset(what)})
-		}
-	}
 }

@@ -1,5 +1,5 @@
-// Package summary composes the explanation of a system: its setup, what happened in one run and why, and what other seeds add.
-// Reports, the web UI and served sessions print the same one. It reads only results, so a stored one gives the same explanation.
+// Package summary composes what is told of a system: its row of the table, its setup, what happened in one run and why, and what other
+// seeds add. Reports, the web UI and served sessions only draw that. It reads only results, so a stored one gives the same words.
 package summary
 
 import (
@@ -16,8 +16,6 @@ type System struct {
 	// Chosen is the run that a report shows. Runs has it and the other valid seeds, which may have only figures.
 	Chosen *result.Result
 	Runs   []*result.Result
-	// NameSeeds says that the report has no single seed, so that a block has to name even that of Chosen.
-	NameSeeds bool
 	// HasInvalidRuns says that Runs lacks some seeds, because they prove nothing.
 	HasInvalidRuns bool
 	// OtherSeedsOnly leaves out what a timeline of Chosen has told.
@@ -26,49 +24,69 @@ type System struct {
 	alone bool // other seeds may exist, but Runs lacks them
 }
 
-// Summary is a block with the runs behind it.
+// Summary is a block, and some of its parts on their own.
 type Summary struct {
 	result.Block
-	// LongestWaits has the lines on the longest wait of each side, and Losses those on losses.
-	LongestWaits, Losses []result.BlockLine
+	// Messages is the part of the heading that says what became of the messages. IsLossFree says that it is "no message was lost".
+	Messages   result.Text
+	IsLossFree bool
+	// Waits has the lines on outages and slow service, and Losses those on losses.
+	Waits, Losses []result.BlockLine
 }
 
 // composer holds the state of one call of Compose.
 type composer struct {
 	System
 	Summary
-	findings  []finding
-	incidents []*result.Incident // those of Chosen that count
-	waits     []*wait
-	toldSeeds []uint64 // the other seeds whose wait has a line
+	told []*period // the outages and the slow service that have a line
 }
 
 // Compose returns the summary of a system.
 func Compose(sys System) Summary {
 	c := &composer{System: sys}
-	c.findings = c.listFindings()
+	findings := c.listFindings()
 
-	own := sliceutil.Filter(c.findings, func(f finding) bool { return f.Run == c.Chosen })
 	if !c.OtherSeedsOnly {
+		own := sliceutil.Filter(findings, func(f finding) bool { return f.Run == c.Chosen })
 		c.Setup = FindSetup(c.Chosen)
-		c.tellFailedOperations()
-		c.tellWaits(sliceutil.Filter(own, func(f finding) bool { return f.incident != nil }))
+		c.tellInOrder(listFaultLines(c.Chosen), c.listWaitLines(own))
+		c.tellFinalReason(c.Chosen)
 		for _, f := range sliceutil.Filter(own, func(f finding) bool { return f.incident == nil }) {
 			c.tellHarm(f)
 		}
-		c.tellSideEffects()
+		c.tellDeliveredAnyway()
 	}
 
-	for _, f := range sliceutil.Filter(c.findings, func(f finding) bool { return f.Run != c.Chosen }) {
+	for _, f := range sliceutil.Filter(findings, func(f finding) bool { return f.Run != c.Chosen }) {
 		if f.incident == nil {
 			c.tellHarm(f)
 		} else {
-			c.tellOtherWait(f)
+			c.tellOpenOutage(f)
 		}
 	}
-	c.tellWorseSeeds()
-	c.Heading = i18n.Typeset(c.wordHeading())
+	c.wordHeading()
+	for _, lines := range [][]result.BlockLine{c.Lines, c.Waits, c.Losses} {
+		for i, l := range lines {
+			lines[i].What, lines[i].Cause = i18n.Typeset(l.What), i18n.Typeset(l.Cause)
+		}
+	}
 	return c.Summary
+}
+
+// timedLine is a line, and the time at which its period begins.
+type timedLine struct {
+	result.BlockLine
+	at result.Number
+}
+
+// tellInOrder adds lines in the order of time. A wait can begin just before its fault, with a message that was under way.
+func (c *composer) tellInOrder(faults, waits []timedLine) {
+	for i := range faults {
+		faults[i].at -= second
+	}
+	for _, line := range slices.SortedStableFunc(slices.Values(slices.Concat(faults, waits)), func(a, b timedLine) int { return a.at.Cmp(b.at) }) {
+		c.Lines = append(c.Lines, line.BlockLine)
+	}
 }
 
 // ComposeAlone returns the explanation of a single run. Its heading claims nothing about other seeds.
@@ -91,7 +109,7 @@ type finding struct {
 	incident *result.Incident
 }
 
-// ListFindings returns what the explanation of a run and its other seeds accounts for, each with a run that has its causes.
+// ListFindings returns what the explanation of a run and its other seeds accounts for.
 func ListFindings(chosen *result.Result, runs []*result.Result) (list []impact.Finding) {
 	sys := System{Chosen: chosen, Runs: runs}
 	for _, f := range sys.listFindings() {
@@ -104,9 +122,6 @@ func ListFindings(chosen *result.Result, runs []*result.Result) (list []impact.F
 func (sys *System) listFindings() (list []finding) {
 	for _, selected := range impact.Select(sys.Chosen, sys.Runs) {
 		f := finding{Finding: selected}
-		if whole := sys.findExplained(f.Run); f.Measure(whole) > 0 || f.Open {
-			f.Run = whole
-		}
 		if f.Open {
 			f.incident = impact.FindOpen(f.Run, f.Side)
 		} else if f.Harm == "" {
@@ -128,16 +143,6 @@ func (sys *System) listFindings() (list []finding) {
 	return slices.DeleteFunc(list, func(f finding) bool { return sys.OtherSeedsOnly && f.Run == sys.Chosen })
 }
 
-// findExplained returns the run with the same seed that has causes, if there is one.
-func (sys *System) findExplained(r *result.Result) *result.Result {
-	for _, whole := range sys.Chosen.Spread.Explained() {
-		if whole.Seed == r.Seed {
-			return whole
-		}
-	}
-	return r
-}
-
 // addLine adds a line on a run, and returns it. That of another seed stands under its flag.
 func (c *composer) addLine(r *result.Result, line result.BlockLine) result.BlockLine {
 	if r != c.Chosen {
@@ -146,21 +151,4 @@ func (c *composer) addLine(r *result.Result, line result.BlockLine) result.Block
 	}
 	c.Lines = append(c.Lines, line)
 	return line
-}
-
-// tellFailedOperations tells the commands that did not succeed. One that fails halfway can be the cause of all that follows.
-func (c *composer) tellFailedOperations() {
-	failed := sliceutil.Filter(c.Chosen.Operations, func(o result.Operation) bool { return !o.OK })
-	for _, o := range failed[:min(len(failed), maxReasons)] {
-		what := i18n.Textf("the operation %s did not succeed", o.Do)
-		if len(o.Hosts) > 0 {
-			what = i18n.Textf("the operation %s on %s did not succeed", o.Do, ListNames(o.Hosts))
-		}
-		c.addLine(c.Chosen, result.BlockLine{Figure: wordPeriod([2]result.Number{o.At, o.At}), What: what, Cause: o.AnswerText()})
-	}
-
-	if n := len(failed) - maxReasons; n > 0 {
-		what := i18n.Pluralf(n, "%d more operation did not succeed; see --timeline", "%d more operations did not succeed; see --timeline", n)
-		c.addLine(c.Chosen, result.BlockLine{What: what})
-	}
 }

@@ -1,65 +1,52 @@
 package summary
 
 import (
-	"cmp"
-	"maps"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
+	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file says which part of the traffic a wait concerned. A RabbitMQ stream of the scenario counts as a topic.
+// This file says which part of the traffic an outage or slow service concerned. A RabbitMQ stream of the scenario counts as a topic.
 
-// wordWhom is "on 1 of 3 partitions" or "for 1 of 2 producers". It is zero if a wait concerned all clients.
-func (w *wait) wordWhom(r *result.Result) result.Text {
-	writes := w.wordSide(r, result.WriteSide)
-	reads := w.wordSide(r, result.ReadSide)
-	if writes == reads || !w.has(result.WriteSide) || !w.has(result.ReadSide) {
-		return cmp.Or(writes, reads)
-	}
-	return i18n.Textf("writes %s, and reads %s", cmp.Or(writes, i18n.T("for all producers")), cmp.Or(reads, i18n.T("for all consumers")))
-}
-
-func (w *wait) wordSide(r *result.Result, side result.Side) (text result.Text) {
-	period := w.findPeriod()
-	own := sliceutil.Filter(w.pieces, func(p piece) bool { return p.incident.Side == side && p.To >= period[0] && p.From <= period[1] })
-	if len(own) == 0 {
+// wordWhom is "on 1 of 3 partitions", "for 1 of 2 producers" or "for 55% of the load". It is zero if a period concerned all clients.
+func (p *period) wordWhom(r *result.Result) (text result.Text) {
+	if p.share > 0 && !impact.Exceeds(result.Int(100), p.share) {
 		return text
 	}
-
-	in := own[0].incident
-	var trickle result.Text
-	if in.Trickle > 0 {
-		trickle = i18n.T("apart from a trickle")
-	}
-
-	partitions, clients := map[string]bool{}, map[string]bool{}
-	for _, p := range own {
-		for _, name := range p.partitions {
-			partitions[name] = true
-		}
-		for _, name := range listOwners(p.incident) {
-			clients[name] = true
+	if len(p.incidents) > 0 && !p.hasIdleReads {
+		text = wordAffected(r, p.incidents)
+		if longest := wordAffected(r, p.incidents[:1]); text.IsZero() && !longest.IsZero() && p.incidents[0].Length() >= mostOf(p.length()) {
+			text = i18n.Textf("mostly %s", longest)
 		}
 	}
-
-	if len(partitions) >= len(in.Partitions) && isSilent(r, side, period) { // the others only had no message waiting
-		return trickle
+	if text.IsZero() && p.share > 0 {
+		return i18n.Textf("for %s of the load", FormatPercent(p.share)+"%")
 	}
+	return text
+}
 
-	names := slices.Sorted(maps.Keys(clients))
+// wordAffected names the clients and partitions of some incidents of one side, unless they are all.
+func wordAffected(r *result.Result, incidents []*result.Incident) (text result.Text) {
+	var partitions, clients []string
+	for _, in := range incidents {
+		partitions, clients = append(partitions, in.Partitions...), append(clients, listOwners(in)...)
+	}
+	clients = sliceutil.SortedSet(clients)
+
+	first := incidents[0]
+	hasSeveralGroups := r.Ledger != nil && len(r.Ledger.Reads) > r.Load.Streams
 	switch {
-	case in.Side == result.WriteSide && len(names) > 0 && len(names) < in.ClientsOf:
-		text = i18n.Textf("for %d of %d producers", len(names), in.ClientsOf)
-	case in.Side == result.ReadSide && r.Ledger != nil && len(names) < len(r.Ledger.Reads) && len(r.Ledger.Reads) > r.Load.Streams:
-		text = i18n.Textf("for the consumers of %s", ListNames(names))
+	case first.Side == result.WriteSide && len(clients) > 0 && len(clients) < first.ClientsOf:
+		text = i18n.Textf("for %d of %d producers", len(clients), first.ClientsOf)
+	case first.Side == result.ReadSide && hasSeveralGroups && len(clients) < len(r.Ledger.Reads):
+		text = i18n.Textf("for the consumers of %s", ListNames(clients))
 	}
-
-	return cmp.Or(i18n.Chain(comma, text, wordPartitions(r, slices.Sorted(maps.Keys(partitions)), in.PartitionsOf)), trickle)
+	return i18n.Chain(comma, text, wordPartitions(r, sliceutil.SortedSet(partitions), first.PartitionsOf))
 }
 
 func listOwners(in *result.Incident) []string {
@@ -67,27 +54,6 @@ func listOwners(in *result.Incident) []string {
 		return []string{in.Subscriber}
 	}
 	return in.Clients
-}
-
-// isSilent reports whether a side had hardly any success within a period: less than a twentieth of what was due.
-func isSilent(r *result.Result, side result.Side, period [2]result.Number) bool {
-	if r.Series == nil || r.Series.Step == 0 || len(r.Series.Due) == 0 {
-		return false
-	}
-	successes := r.Series.Acked
-	if side == result.ReadSide {
-		successes = r.Series.Delivered
-	}
-
-	// After the load there are none anyway, and the partitions of one wait do not begin and end it in the same instant.
-	margin := min(result.Int(1), (period[1]-period[0])/4)
-	first, end := max(0, int((period[0]+margin)/r.Series.Step)+1), min(int(min(period[1]-margin, r.Window[1])/r.Series.Step), len(successes))
-
-	var done, due int64
-	for i := first; i < end; i++ {
-		done, due = done+successes[i], due+r.Series.Due[min(i, len(r.Series.Due)-1)]
-	}
-	return first < end && done <= due/20
 }
 
 // wordPartitions names the topics of some partitions, or counts them, unless they are all.

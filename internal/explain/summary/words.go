@@ -12,16 +12,22 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-// The labels of waits. The glossary of reports explains each.
+// What clients suffer in a period. The glossary of reports explains each.
 const (
-	LabelNoService   i18n.Msg = "no service"
-	LabelNoWrites    i18n.Msg = "no writes"
-	LabelNoReads     i18n.Msg = "no reads"
-	LabelSlowService i18n.Msg = "slow service"
-	LabelSlowWrites  i18n.Msg = "slow writes"
-	LabelSlowReads   i18n.Msg = "slow reads"
-	LabelSomeFail    i18n.Msg = "some sends fail"
-	labelWeakAcks    i18n.Msg = "weak acks"
+	LabelBothDown   i18n.Msg = "writes and reads are down"
+	LabelWritesDown i18n.Msg = "writes are down"
+	LabelReadsDown  i18n.Msg = "reads are down"
+	LabelSlowWrites i18n.Msg = "writes are slow"
+	LabelSlowReads  i18n.Msg = "reads are slow"
+	LabelLag        i18n.Msg = "consumers lag"
+	LabelSomeFail   i18n.Msg = "some sends fail"
+	labelWeakAcks   i18n.Msg = "weak acks"
+)
+
+const (
+	second = result.Number(1_000_000)
+	// briefBreak is the longest break within one wait. Clients retry about once a second.
+	briefBreak = 2 * second
 )
 
 // harmClauses say what happened to some messages, in the singular and in the plural.
@@ -71,10 +77,20 @@ func wordCause(why *result.Reason, note result.Text) result.Text {
 var plainWord = regexp.MustCompile(`^[a-z]+([ :,;]|\.$)`)
 
 // WordSentence returns a line as a sentence, with a capital and a full stop.
-//
-//mqsim:typography it changes only the case of a letter
 func WordSentence(l result.BlockLine) result.Text {
-	text := i18n.Textf("%s.", i18n.Chain(colon, l.What, l.Cause))
+	return capitalize(i18n.Textf("%s.", i18n.Chain(colon, l.What, l.Cause)))
+}
+
+// addSentence lets a further sentence follow a text. Causes have semicolons of their own, so those could not separate them.
+func addSentence(text, next result.Text) result.Text {
+	if text.IsZero() {
+		return next
+	}
+	return i18n.Chain(fullStop, text, capitalize(next))
+}
+
+//mqsim:typography it changes only the case of a letter
+func capitalize(text result.Text) result.Text {
 	if plainWord.MatchString(text.En) && !strings.HasPrefix(text.En, "mqsim ") {
 		text.En = strings.ToUpper(text.En[:1]) + text.En[1:]
 	}
@@ -99,6 +115,7 @@ const (
 	colon     i18n.Msg = "%s: %s"
 	comma     i18n.Msg = "%s, %s"
 	semicolon i18n.Msg = "%s; %s"
+	fullStop  i18n.Msg = "%s. %s"
 	brackets  i18n.Msg = "%s (%s)"
 )
 
@@ -142,3 +159,8 @@ func wordSeed(r *result.Result) result.Text {
 
 // mostOf returns so much of a size that the rest can be passed over in silence.
 func mostOf(size result.Number) result.Number { return size / 5 * 4 }
+
+// wordInstant is "10 s" or "10.5 s".
+func wordInstant(at result.Number) result.Text {
+	return i18n.Raw(strings.TrimSuffix(at.Fixed(1), ".0") + " s")
+}

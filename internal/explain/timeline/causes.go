@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/explain/sample"
 	"github.com/mqsim/mqsim/models/blocker"
 	"github.com/mqsim/mqsim/result"
@@ -64,6 +65,12 @@ func mainWaits(reasons []result.Reason) (main []share, rest result.Number) {
 	return main, totalOf(all) - totalOf(main)
 }
 
+// ListMainWaits returns those reasons that the timeline tells, in order of time. Each spans all occurrences of its sentence.
+func ListMainWaits(reasons []result.Reason) []result.Reason {
+	main, _ := mainWaits(reasons)
+	return sliceutil.Map(main, func(s share) result.Reason { return s.Reason })
+}
+
 // incidentCause tells the reasons of an incident, for each group of partitions that has its own.
 func (b *builder) incidentCause(in *result.Incident) i18n.Text {
 	text := waits(in.Kind, in.Reasons)
@@ -111,6 +118,10 @@ func waits(kind result.IncidentKind, reasons []result.Reason) (text i18n.Text) {
 			joint = then
 		}
 		text, until = i18n.Chain(joint, text, annotate(i18n.Chain(semicolon, s.Text, s.Until), duration, setting(&s.Reason))), max(until, s.To)
+	}
+	// The entry of downtime stands at its end, when its cause may no longer hold.
+	if endsEarlier := kind == result.Down && len(main) == 1 && reasons[len(reasons)-1].To-until >= result.Seconds(slack); endsEarlier && !remains {
+		return i18n.Textf("for %s of that time, %s", Length(main[0].total), text)
 	}
 	if remains {
 		text = i18n.Textf("%s; further waits, which -v lists, take the other %s", text, Length(rest))

@@ -26,7 +26,7 @@ func (b *builder) faults() {
 		if len(f.Hosts) == 1 {
 			host, subject = f.Hosts[0], b.withRole(f.Hosts[0], f.From)
 		}
-		start := entry{at: f.From, host: host, kind: result.MomentFault, weight: essential}
+		start := entry{at: f.From, host: host, kind: result.MomentFault, fault: f.Name, weight: essential}
 		end := entry{at: f.To, host: host, kind: result.MomentUndone, weight: notable}
 		if f.Spec != nil && f.Spec.Every > 0 {
 			start.repeats, end.repeats = seriesOf("start "+f.Name, f.Hosts...), seriesOf("end "+f.Name, f.Hosts...) // the hosts may differ each time

@@ -82,19 +82,27 @@ func (b *builder) tellReruns() {
 		if e.weight < notable || !slices.ContainsFunc(needs, func(c result.Condition) bool { return !slices.Contains(told[e.kind], c.Name) }) {
 			continue
 		}
-		var absent []i18n.Text
 		for _, c := range needs[:min(len(needs), few)] {
 			told[e.kind] = append(told[e.kind], c.Name)
-			if c.Remains == 0 {
-				absent = append(absent, c.Text)
-			} else {
-				e.reruns = i18n.Chain(semicolon, e.reruns, i18n.Textf("%s, it lasts at most %s in this period", c.Text, Length(c.Remains)))
-			}
 		}
-		if len(absent) > 0 {
-			e.reruns = i18n.Chain(semicolon, i18n.Textf("this does not occur %s", i18n.Join(absent, ", nor ")), e.reruns)
+		e.reruns = WordConditions(needs)
+	}
+}
+
+// WordConditions says what the reruns without the first few of some conditions have shown.
+func WordConditions(needs []result.Condition) (text i18n.Text) {
+	var absent []i18n.Text
+	for _, c := range needs[:min(len(needs), few)] {
+		if c.Remains == 0 {
+			absent = append(absent, c.Text)
+		} else {
+			text = i18n.Chain(semicolon, text, i18n.Textf("%s, it lasts at most %s in this period", c.Text, Length(c.Remains)))
 		}
 	}
+	if len(absent) == 0 {
+		return text
+	}
+	return i18n.Chain(semicolon, i18n.Textf("this does not occur %s", i18n.Join(absent, ", nor ")), text)
 }
 
 // isEvident reports whether the reader of an entry knows a condition already: it is the only fault of the run, or a

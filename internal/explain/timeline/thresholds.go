@@ -26,7 +26,7 @@ const (
 	maxConsumers  = 6  // that are listed one by one
 	setupSettings = 4  // in the setup of a system, which should fit two lines
 	maxSettings   = 8  // in its details
-	maxEssential  = 12 // faults, operations and failures that are not minor
+	MaxCauses     = 12 // faults, operations and failures that are not minor
 	maxNotable    = 16 // other events that are not minor
 	maxRepeats    = 50 // later occurrences are not even minor entries
 )

@@ -19,6 +19,7 @@ import (
 type entry struct {
 	at      sim.Time
 	host    string
+	fault   string // that it begins
 	kind    string // one of the result.Moment… constants
 	text    i18n.Text
 	because i18n.Text
@@ -132,7 +133,7 @@ func (b *builder) moments(since sim.Time) []result.Moment {
 		if e.at >= since {
 			out = append(out, result.Moment{
 				T: result.Seconds(e.at), Host: e.host, Kind: e.kind, Text: i18n.Typeset(e.text), Because: i18n.Typeset(e.because),
-				Reruns: i18n.Typeset(e.reruns), Minor: e.weight < notable,
+				Reruns: i18n.Typeset(e.reruns), Minor: e.weight < notable, Fault: e.fault,
 			})
 		}
 	}

@@ -85,7 +85,7 @@ func (b *builder) weigh(incidents []result.Incident) {
 	} {
 		b.demote(notable, maxNotable, expendable)
 	}
-	b.demote(essential, maxEssential+b.count(func(e *entry) bool { return e.weight == essential && !isCause(e) }), isCause)
+	b.demote(essential, MaxCauses+b.count(func(e *entry) bool { return e.weight == essential && !isCause(e) }), isCause)
 }
 
 // isCause reports whether an entry is a fault, an operation or a failure, rather than what clients suffered.

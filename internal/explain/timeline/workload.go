@@ -21,7 +21,39 @@ func (s *system) workload() (modes, load []i18n.Text) {
 	for _, stream := range s.run.Streams {
 		consumers = append(consumers, stream.Consumers...)
 	}
-	return slices.Concat(s.ordering(), s.modes(consumers)), slices.Concat(s.layout(), s.processing(consumers), s.failuresAndStarts(consumers))
+	return slices.Concat(s.ordering(), s.modes(consumers), s.assumedThreads(consumers), s.assumedPublishing()), slices.Concat(s.layout(), s.processing(consumers), s.failuresAndStarts(consumers))
+}
+
+// assumedThreads marks mqsim's default for RocketMQ's consumers, if they take time for a message. It then decides their capacity.
+func (s *system) assumedThreads(consumers []models.ConsumerGroup) []i18n.Text {
+	takesTime := func(g models.ConsumerGroup) bool { return g.Process > 0 }
+	isAssumed := func(set *models.Resolved) bool { return !set.IsSet(models.ConsumerSection, "consumeThreadMin") }
+	if s.run.Model != "rocketmq" || !slices.ContainsFunc(consumers, takesTime) || !slices.ContainsFunc(s.scopes(models.ConsumerSection), isAssumed) {
+		return nil
+	}
+	return []i18n.Text{annotate(i18n.Raw("consumeThreadMin=1"), i18n.T("mqsim's default; RocketMQ's is 20"))}
+}
+
+// assumedPublishing marks mqsim's defaults for RabbitMQ's producers, which the client libraries do not have. They decide what can be lost.
+func (s *system) assumedPublishing() []i18n.Text {
+	isAssumed := func(name string) bool {
+		return slices.ContainsFunc(s.scopes(models.ProducerSection), func(set *models.Resolved) bool { return !set.IsSet(models.ProducerSection, name) })
+	}
+	if s.run.Model != "rabbitmq" {
+		return nil
+	}
+
+	var assumed []i18n.Text
+	if isAssumed("confirms") {
+		assumed = append(assumed, i18n.T("confirms"))
+	}
+	if isAssumed("delivery_mode") {
+		assumed = append(assumed, i18n.T("persistent messages"))
+	}
+	if len(assumed) == 0 {
+		return nil
+	}
+	return []i18n.Text{annotate(i18n.List(assumed), i18n.T("mqsim's default"))}
 }
 
 // layout describes the partitions and what they hold at the start.
@@ -71,10 +103,6 @@ func (s *system) processing(consumers []models.ConsumerGroup) []i18n.Text {
 	parts := []i18n.Text{i18n.Textf("processing time %s", exact(slowest))}
 	if slices.ContainsFunc(consumers, func(g models.ConsumerGroup) bool { return g.Process < slowest }) {
 		parts[0] = i18n.Textf("processing time up to %s", exact(slowest))
-	}
-	threaded := func(set *models.Resolved) bool { return models.Threads(set) > 1 }
-	if s.run.Model == "rocketmq" && !slices.ContainsFunc(s.scopes(models.ConsumerSection), threaded) { // the real default is 20
-		parts = append(parts, i18n.T("one thread per consumer"))
 	}
 	return append(parts, s.prefetch())
 }

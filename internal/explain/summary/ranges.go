@@ -1,0 +1,44 @@
+package summary
+
+import (
+	"slices"
+
+	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/checker/impact"
+	"github.com/mqsim/mqsim/result"
+)
+
+// WordRanges tells how far the figures of a system differ between its seeds: "write downtime 16–19 s, lost 0–603". It is zero if they
+// do not. It has the downtime and the losses, and any other figure of which the chosen run does not give a fair idea.
+func WordRanges(sys System, withMedians bool) (text result.Text) {
+	rows, shown := ListRows(sys.Runs), ReadRun(sys.Chosen)
+	for _, c := range ChooseColumns(sys.Runs, func(string) bool { return false }) {
+		values := c.ListValues(rows)
+		if len(values) == 0 || c.Format(values[0]) == c.Format(values[len(values)-1]) {
+			continue
+		}
+		if isMain := c.Group == GroupDowntime || c.Harm.IsLoss(); !isMain && !c.hidesWorse(shown, values) {
+			continue
+		}
+
+		var median result.Text
+		if withMedians {
+			median = i18n.Textf("median %s", c.Format(values[(len(values)-1)/2])+c.Unit) // the lower of two, which some run had
+		}
+		text = i18n.Chain(comma, text, i18n.Chain(brackets, i18n.Textf("%s %s", c.Name.Text(), c.WordRange(rows)), median))
+	}
+	return i18n.Typeset(text)
+}
+
+// hidesWorse reports whether one of some values is clearly worse than that of a row. A few messages make no difference.
+// Where there is downtime, its range stands for those of the availability, the lag and the throughput.
+func (c Column) hidesWorse(row Row, values []result.Number) bool {
+	switch own := row[c.Key].Number; {
+	case c.Harm.Harm == "" && row["write_downtime"].Number+row["read_downtime"].Number > 0:
+		return false
+	case c.Better > 0:
+		return impact.Exceeds(own, slices.Min(values))
+	default:
+		return impact.IsClearlyLess(own+result.Int(impact.FewMessages), slices.Max(values))
+	}
+}
