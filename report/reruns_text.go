@@ -16,10 +16,11 @@ import (
 
 // This file words a row of the table of reruns: its change, its dangers and its cost.
 
-// labelChange names a change with its place, and a migration by its main step. A change of an early release has the only figure of its row beside it.
+// labelChange names a change with its place, and a migration by its main step. A change of an early release has its own metric beside it, which no column shows.
 func (t *table) labelChange(r *result.Result, a result.Advice) string {
 	whole := t.wordChange(r, a)
-	if !hasWorstSeeds(a) {
+	_, isGone := result.FindSuccessor(a.For)
+	if !hasWorstSeeds(a) || isGone {
 		return t.say(brackets, whole, t.say(colon, a.For, valueText(a.For, a.Before)+t.st.arrow+valueText(a.For, max(a.After, a.Worst))))
 	}
 	return cmp.Or(t.in(a.Label), whole)
@@ -45,8 +46,8 @@ func (l language) wordChange(r *result.Result, a result.Advice) string {
 // The default report leaves out the settings of a migration, for which a reader needs -v anyway.
 func (t *table) wordConditions(r *result.Result, a result.Advice, above []result.Advice) []string {
 	var parts []string
-	if whole := t.wordChange(r, a); hasWorstSeeds(a) && whole != t.labelChange(r, a) && t.o.detailed() {
-		parts = append(parts, t.say("%s: %s.", labelChange, whole))
+	if isShortened := !a.Label.IsZero() && a.Label != a.Action; isShortened && t.o.detailed() {
+		parts = append(parts, t.say("%s: %s.", labelChange, t.wordChange(r, a)))
 	}
 	if !isFix(a) {
 		return []string{t.join(sentences, append(parts, t.wordRejection(a))...)}

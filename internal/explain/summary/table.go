@@ -143,7 +143,7 @@ func ListRows(runs []*result.Result) (rows []Row) {
 
 // ReadRun returns the row of a run.
 func ReadRun(r *result.Result) Row {
-	row := ReadRerun(r, impact.MeasureHighest(r))
+	row := readFigures(r, impact.MeasureHighest(r))
 	for _, c := range Columns {
 		if row.Has(c.Key) && slices.Contains(r.LowerBounds, cmp.Or(c.Harm.Metric, c.Key)) {
 			row[c.Key] = Value{row[c.Key].Number, true}
@@ -153,8 +153,18 @@ func ReadRun(r *result.Result) Row {
 	return row
 }
 
-// ReadRerun returns the row of some stored figures, without the throughput. They measure what a run of the same scenario does.
+// ReadRerun returns the row of a rerun of r, which has no throughput. Before 0.9.0, it had no availability either.
 func ReadRerun(r *result.Result, figures result.WorstSeed) Row {
+	row := readFigures(r, figures)
+	if r.Metrics.HasEarlierMeasure() {
+		delete(row, "write_availability")
+		delete(row, "read_availability")
+	}
+	return row
+}
+
+// readFigures returns those of some figures that a run of the scenario measures.
+func readFigures(r *result.Result, figures result.WorstSeed) Row {
 	row := Row{}
 	for side, s := range map[result.Side]result.Service{result.WriteSide: figures.Writes, result.ReadSide: figures.Reads} { //mqsim:unordered fills a map
 		down := max(s.Down.Length, s.Stopped.Length) // before 0.9.0, the latter could be longer
