@@ -207,7 +207,8 @@ func (c *explanationCase) load(t *testing.T) *scenarios.Scenario {
 func (c *explanationCase) run(t *testing.T, sc *scenarios.Scenario, systems []string) *result.File {
 	opt := runner.Options{Scenarios: []*scenarios.Scenario{sc}, Systems: systems, Ablate: c.Reruns, OtherSeeds: c.OtherSeeds}
 	if c.View == "report" { // as mqsim run does it
-		opt.Ablate, opt.VetoOnly, opt.AdviseOn = true, true, Explained
+		opt.Ablate, opt.VetoOnly = true, true
+		opt.AdviseOn, opt.ShowWorst = Explained, true
 	}
 	if c.Fix {
 		opt.Advice = runner.SomeAdvice

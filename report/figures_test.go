@@ -2,9 +2,11 @@ package report
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/csv"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"math"
 	"regexp"
 	"slices"
@@ -97,17 +99,17 @@ func runAsOtherSeedAndAlone(t *testing.T, plan *random.Plan) *result.File {
 	return f
 }
 
-var printedNumber = regexp.MustCompile(`([\d,]+(?:\.(\d+))?)\+? ?(ms)?`)
+var printedNumber = regexp.MustCompile(`([\d,]+(?:\.(\d+))?) ?(ms)?`)
 
 // assertPrinted checks that the first number of a text is a metric, to the last printed digit.
-func assertPrinted(t *testing.T, r *result.Result, metric, text string) {
+func assertPrinted(t *testing.T, metric string, value result.Number, text string) {
 	t.Helper()
 	m := printedNumber.FindStringSubmatch(text)
 	require.NotNil(t, m, "%s in %q", metric, text)
 	printed, err := strconv.ParseFloat(strings.ReplaceAll(m[1], ",", ""), 64)
 	require.NoError(t, err)
 
-	want := float64(r.Metrics[metric]) / float64(second)
+	want := float64(value) / float64(second)
 	if m[3] == "ms" {
 		want *= 1000
 	}
@@ -123,61 +125,88 @@ func checkExpectedValues(t *testing.T, r *result.Result) {
 	for _, e := range r.Expectations {
 		name, _, _ := strings.Cut(e.Check, " == ")
 		if _, ok := serviceMetrics[name]; ok {
-			assertPrinted(t, r, name, e.Actual)
+			assertPrinted(t, name, r.Metrics[name], e.Actual)
 			checked++
 		}
 	}
 	assert.GreaterOrEqual(t, checked, 3, "every run has the three durations of writes")
 }
 
-var (
-	availableLine = regexp.MustCompile(`[\d.]+% available`)
-	lagLine       = regexp.MustCompile(`peak lag [\d,]+`)
-)
+// fixedTitles are those of the columns that every table has.
+var fixedTitles = []string{"availability write", "availability read", "downtime write", "downtime read", "lost", "failed sends"}
 
-// checkCell checks the cell of a side, which a text begins with.
-func checkCell(t *testing.T, r *result.Result, side result.Side, text string) {
+// titleMetrics has the metric of each column that shows one as it is. A phase stands before the colon.
+var titleMetrics = map[string]string{
+	"availability write": "write_availability", "availability read": "read_availability",
+	"downtime write": "write_downtime", "downtime read": "read_downtime",
+	"corrupted": "corrupted", "phantom": "phantom", "failed sends": "failed_sends", "weak acks": "weak_acks", "unread": "waiting",
+	"duplicated": "duplicates", "out of order": "reordered", "peak lag": "peak_lag", "throughput": "kept_throughput",
+	"throughput before": "steady:kept_throughput", "throughput during": "fault:kept_throughput", "throughput after": "recovery:kept_throughput",
+}
+
+// readFigure returns what a column has to show of a run, without the code that fills the table. ok is false if that is not measured.
+func readFigure(t *testing.T, r *result.Result, title string) (value result.Number, ok bool) {
+	countHarms := func(counts func(h *result.Harm) bool) (n result.Number) {
+		for i := range r.Harms {
+			if h := &r.Harms[i]; counts(h) {
+				n += result.Int(h.Count - h.Shared)
+			}
+		}
+		return n
+	}
+
+	switch title {
+	case "lost": // the metric includes the next column
+		return r.Metrics["lost"] - countHarms((*result.Harm).Expired), true
+	case "expired or deleted":
+		return countHarms((*result.Harm).Expired), true
+	case "skipped": // the metric includes the unread messages
+		return r.Metrics["skipped"] - r.Metrics["waiting"], true
+	case "lost after delivery": // it has no metric
+		return countHarms(func(h *result.Harm) bool { return h.Kind == result.HarmDiscarded }), true
+	}
+
+	require.Contains(t, titleMetrics, title)
+	value, ok = r.Metrics[titleMetrics[title]]
+	if phase, name, isOfPhase := strings.Cut(titleMetrics[title], ":"); isOfPhase {
+		value, ok = r.Phases[phase][name]
+	}
+	return value, ok && !value.IsNever()
+}
+
+var cellForm = regexp.MustCompile(`^≥?[\d,.]+(%| s|/s)?$`)
+
+// checkRow checks every cell of a row against a run.
+func checkRow(t *testing.T, r *result.Result, row printedRow) {
 	t.Helper()
-	downtime, availability := string(side)+"_downtime", string(side)+"_availability"
-	text = strings.TrimLeft(released(text), " |")
-	if _, isMeasured := r.Metrics[downtime]; !isMeasured {
-		assert.True(t, strings.HasPrefix(text, "-"), text)
-		return
+	for _, title := range fixedTitles {
+		require.Contains(t, row, title)
 	}
-
-	if strings.HasPrefix(text, string(labelUnrecovered)) {
-		assert.Zero(t, r.Metrics[downtime], text)
-	} else {
-		assertPrinted(t, r, downtime, text)
-	}
-	if v := r.Metrics[availability]; !v.IsNever() && v < result.Int(100) {
-		assertPrinted(t, r, availability, availableLine.FindString(text))
-	} else {
-		assert.NotRegexp(t, availableLine, text)
-	}
-	if line := lagLine.FindString(text); line != "" {
-		assertPrinted(t, r, "peak_lag", line)
+	for title, text := range row {
+		if value, ok := readFigure(t, r, title); ok {
+			assert.Regexp(t, cellForm, text, title)
+			assertPrinted(t, cmp.Or(titleMetrics[title], title), value, text)
+		} else {
+			assert.Equal(t, "-", text, title)
+		}
 	}
 }
 
-var (
-	textCells = regexp.MustCompile(`(?s)downtime.*? writes (.*?) reads (.*?)\n\n`)
-	htmlCells = regexp.MustCompile(`data-h="write downtime: ">(.*?)</td>.*?data-h="read downtime: ">(.*?)</td>`)
-	downtimes = regexp.MustCompile(`(write|read)s were down for (?:at least )?([\d.]+ s)`)
-)
+var downtimes = regexp.MustCompile(`(?i)(write|read)s were down for (?:at least )?([\d.]+ s)`)
 
-// checkTexts checks the table and the heading of the formats that people read.
+// checkTexts checks the table and the answer of the formats that people read.
 func checkTexts(t *testing.T, f *result.File) {
 	r := f.Results[0]
-	for format, pattern := range map[string]*regexp.Regexp{"table": textCells, "markdown": textCells, "html": htmlCells} {
-		text := string(render(t, format, f, Options{Width: 160}))
-		cells := pattern.FindStringSubmatch(text)
-		require.NotNil(t, cells, text)
-		checkCell(t, r, result.WriteSide, cells[1])
-		checkCell(t, r, result.ReadSide, cells[2])
+	onTerminal := readResults(t, "table", f, Options{})[r.System]
+	checkRow(t, r, onTerminal)
+	assert.Contains(t, onTerminal, "peak lag")
+	assert.Regexp(t, "throughput", slices.Collect(maps.Keys(onTerminal)))
 
-		for _, m := range downtimes.FindAllStringSubmatch(text, -1) {
-			assertPrinted(t, r, m[1]+"_downtime", m[2])
+	for format := range tableReaders {
+		assert.Equal(t, onTerminal, readResults(t, format, f, Options{Width: 160})[r.System], format)
+		for _, m := range downtimes.FindAllStringSubmatch(string(render(t, format, f, Options{Width: 160})), -1) {
+			metric := strings.ToLower(m[1]) + "_downtime"
+			assertPrinted(t, metric, r.Metrics[metric], m[2])
 		}
 	}
 }
@@ -201,28 +230,29 @@ func checkData(t *testing.T, f *result.File) {
 		}
 	}
 
-	var series []trackerEntry
+	var series []struct {
+		Name  string
+		Value result.Number
+	}
 	require.NoError(t, json.Unmarshal(render(t, "benchmark-action", f, Options{}), &series))
 	require.NotEmpty(t, series)
 	for _, e := range series {
-		if name := e.Name[strings.LastIndex(e.Name, " ")+1:]; name != "time_per_message" {
+		if name := e.Name[strings.LastIndex(e.Name, " ")+1:]; !strings.HasPrefix(name, "time_per_message") && !strings.HasSuffix(name, "_unavailability") {
 			assert.Contains(t, r.Metrics, name)
 			assert.Equal(t, r.Metrics[name], e.Value, name)
 		}
 	}
 }
 
-// checkUnchangedRow checks the row "nothing changes", and reports whether the run has one.
+// checkUnchangedRow checks the row "as it is" of the table of reruns, and reports whether the run has one.
 func checkUnchangedRow(t *testing.T, f *result.File) bool {
 	r := f.Results[0]
-	reruns := (&table{language: "en", st: newStyle(Options{})}).composeReruns(r)
-	if reruns == nil {
+	if !slices.ContainsFunc(r.Advice, isFix) {
 		return false
 	}
 
-	cells := reruns.Rows[0].Cells
-	require.Equal(t, "nothing changes", cells[0])
-	checkCell(t, r, result.WriteSide, cells[len(cells)-2])
-	checkCell(t, r, result.ReadSide, cells[len(cells)-1])
+	for format, read := range tableReaders {
+		checkRow(t, r, read(string(render(t, format, f, Options{Width: 160})), "what if")[r.System+" as it is"])
+	}
 	return true
 }

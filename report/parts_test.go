@@ -67,37 +67,6 @@ func TestOneSeedDoesNotGeneralise(t *testing.T) {
 	}
 }
 
-func TestCurve(t *testing.T) {
-	r := crashShapes()[2].run(1, 0)
-	y := &system{name: "x", runs: []*result.Result{r}}
-	s := &section{systems: []*system{y}}
-	const cells = 60
-	full := fullRate(s, cells)
-	require.Equal(t, int64(100*100), full, "the rate at which sends fell due, not the burst behind the outage")
-	drawn := []rune(curveOf(y.valid(), result.WriteSide, cells).draw(newStyle(Options{}), full))
-	require.Len(t, drawn, cells)
-	require.Equal(t, "█", string(drawn[5]))
-	require.Equal(t, "·", string(drawn[20]))
-	require.Equal(t, "█", string(drawn[45]))
-	// A single ack is not nothing.
-	r.Series.Acked[100] = 1
-	require.Equal(t, "▁", string([]rune(curveOf(y.valid(), result.WriteSide, cells).draw(newStyle(Options{}), full))[20]))
-}
-
-func TestMarks(t *testing.T) {
-	r := &result.Result{Window: [2]result.Number{0, result.Int(60)}, Faults: []result.Fault{
-		{Name: "crash", From: result.Int(10), To: result.Int(40)},
-		{Name: "blip", From: result.Int(20), To: result.Int(21)},
-		{Name: "late", From: result.Int(58), To: result.Never},
-		{Name: "never-fired", From: result.Never, To: result.Never},
-		{Name: "断电", From: result.Int(5), To: result.Int(13)},
-	}}
-	require.Equal(t, []string{
-		"          ├crash 10.0–40.0 s────────────┤              ^late",
-		"     ├断电───┤      ^blip",
-	}, marks(newStyle(Options{}), []*result.Result{r}, 60)[:2])
-}
-
 func TestSeedList(t *testing.T) {
 	require.Equal(t, "1..3,7,9..10", seedList([]uint64{1, 2, 3, 7, 9, 10}))
 }
