@@ -217,9 +217,15 @@ func (t *table) hasRow(rows []row, set []string) bool {
 	return slices.ContainsFunc(rows, func(r row) bool { return t.Configuration(r.Set) == t.Configuration(set) })
 }
 
-// noteUseless keeps a change that has not helped with the seeds that it has run with.
+// noteUseless keeps a change that has not helped with some seeds, unless it has lowered a figure for which it was not tried.
 func (t *table) noteUseless(m models.Cure, seeds ...uint64) {
-	if r, ok := t.rerun(m, seeds...); ok && !t.hasRow(t.useless, m.Set) {
+	r, ok := t.rerun(m, seeds...)
+	if !ok || t.hasRow(t.useless, m.Set) {
+		return
+	}
+
+	sameSeeds := sliceutil.Filter(t.unchanged.runs, func(run *result.Result) bool { return slices.Contains(seeds, run.Seed) })
+	if !impact.ImprovesAny(impact.MeasureHighest(sameSeeds...), r.credited) {
 		r.rejection = i18n.T("it does not clearly help")
 		t.useless = append(t.useless, r)
 	}

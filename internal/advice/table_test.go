@@ -13,7 +13,11 @@ import (
 )
 
 // outcome is what a run suffered: write downtime in seconds, and messages.
-type outcome struct{ down, lost, skipped int64 }
+type outcome struct {
+	down, lost, skipped int64
+	isStuck, exits      bool
+	latency             result.Number
+}
 
 func (o outcome) result(seed uint64, settings ...string) *result.Result {
 	r := &result.Result{
@@ -27,6 +31,13 @@ func (o outcome) result(seed uint64, settings ...string) *result.Result {
 	if o.down > 0 {
 		r.Incidents = []result.Incident{{Side: result.WriteSide, Kind: result.Down, To: result.Int(o.down), Reasons: reasons}}
 	}
+	if o.isStuck {
+		r.Stuck = "it stays split"
+	}
+	if o.exits {
+		r.Exits = []result.Exit{{Host: "n1"}}
+	}
+	r.Phases = result.Phases{"steady": {"p50": o.latency}}
 	r.Harms = slices.DeleteFunc([]result.Harm{{Kind: result.HarmLost, Count: o.lost, Reasons: reasons}, {Kind: result.HarmSkipped, Count: o.skipped}},
 		func(h result.Harm) bool { return h.Count == 0 })
 	return r
@@ -58,11 +69,12 @@ func subjectOf(own outcome, settings string, outcomes map[string]outcome) Subjec
 			}
 			return runs
 		},
-		LosesInPause: func([]string, sim.Time) bool { return false },
+		LosesInPause:     func([]string, sim.Time) bool { return false },
+		CountAckReplicas: func([]string) int { return 2 },
 	}
 }
 
-// rowsOf returns the changes of each row. A minus marks one that is no fix.
+// rowsOf returns the changes of each row. A minus marks one that is unsafe. It leaves out those that do not help.
 func rowsOf(s Subject, full bool) (rows []string) {
 	helpful, rejected := Tabulate(s, full)
 	for _, a := range slices.Concat(helpful, rejected) {
@@ -70,10 +82,14 @@ func rowsOf(s Subject, full bool) (rows []string) {
 		if a.For == "" {
 			row = "-" + row
 		}
-		rows = append(rows, row)
+		if a.Rejection.En != useless {
+			rows = append(rows, row)
+		}
 	}
 	return slices.Compact(rows)
 }
+
+const useless = "it does not clearly help"
 
 func TestTheRowsOfATable(t *testing.T) {
 	for name, c := range map[string]struct {
@@ -88,16 +104,16 @@ func TestTheRowsOfATable(t *testing.T) {
 			outcomes: map[string]outcome{"a=1": {down: 1}, "b=1": {down: 10}},
 			want:     []string{"b=1"}, wantFull: []string{"a=1", "b=1"},
 		},
-		"each cause has its row, and the last row has all changes": {
+		"each cause has its row, and a further one has all changes": {
 			own: outcome{lost: 130}, named: "a b", candidates: []models.Cure{against("a=1"), against("b=1")},
 			outcomes: map[string]outcome{"a=1": {lost: 60}, "b=1": {lost: 70}, "a=1 b=1": {}},
-			want:     []string{"a=1", "b=1", "a=1 b=1"},
+			want:     []string{"a=1 b=1", "a=1", "b=1"},
 		},
 		"a table has three changes at most": {
 			own: outcome{lost: 90}, named: "a b c", candidates: []models.Cure{against("a=1"), against("b=1"), against("c=1")},
 			recommended: []models.Cure{against("r=1")},
 			outcomes:    map[string]outcome{"a=1": {lost: 60}, "b=1": {lost: 60}, "c=1": {lost: 60}, "r=1 a=1 b=1 c=1": {}},
-			want:        []string{"a=1", "b=1", "r=1 a=1 b=1 c=1"}, wantFull: []string{"a=1", "b=1", "c=1", "r=1 a=1 b=1 c=1"},
+			want:        []string{"r=1 a=1 b=1 c=1", "a=1", "b=1"}, wantFull: []string{"r=1 a=1 b=1 c=1", "a=1", "b=1", "c=1"},
 		},
 		"a recommended setup that adds nothing is left out": {
 			own: outcome{down: 30}, named: "a", candidates: []models.Cure{against("a=1")}, recommended: []models.Cure{against("r=1")},
@@ -112,16 +128,37 @@ func TestTheRowsOfATable(t *testing.T) {
 		"a mitigation for any cause yields to that of the named one": {
 			own: outcome{lost: 9}, named: "a", candidates: []models.Cure{against("any=1").For("lost"), against("a=1")},
 			outcomes: map[string]outcome{"any=1": {lost: 5}, "a=1": {}},
-			want:     []string{"a=1"}, wantFull: []string{"any=1", "a=1"},
+			want:     []string{"a=1"}, wantFull: []string{"a=1", "any=1"},
 		},
 		"it has only what the system lacks and admits": {
 			own: outcome{down: 30}, named: "a", recommended: []models.Cure{against("inForce=1"), against("refused=1"), against("r=1")},
 			outcomes: map[string]outcome{"r=1": {down: 1}},
 			want:     []string{"r=1"},
 		},
-		"it is shown although it does not help, if nothing does": {
-			own: outcome{down: 30}, named: "a", candidates: []models.Cure{against("a=1")}, recommended: []models.Cure{against("r=1")},
-			want: []string{"-r=1"},
+		"a change that does not recover is no fix": {
+			own: outcome{down: 30}, named: "a", candidates: []models.Cure{against("a=1")},
+			outcomes: map[string]outcome{"a=1": {down: 1, isStuck: true}},
+			want:     []string{"-a=1"},
+		},
+		"nor is it one if the unchanged cluster does not recover either": {
+			own: outcome{lost: 90, isStuck: true}, named: "a", candidates: []models.Cure{against("a=1")},
+			outcomes: map[string]outcome{"a=1": {isStuck: true}},
+			want:     []string{"-a=1"},
+		},
+		"a change that only lets the cluster recover is one": {
+			own: outcome{down: 30, isStuck: true}, candidates: []models.Cure{models.Mitigation(models.AgainstSplit, "cost", "a=1").For("stuck")},
+			outcomes: map[string]outcome{"a=1": {down: 30}},
+			want:     []string{"a=1"},
+		},
+		"a new problem is no fix": {
+			own: outcome{down: 30}, named: "a", candidates: []models.Cure{against("a=1")},
+			outcomes: map[string]outcome{"a=1": {down: 1, exits: true}},
+			want:     []string{"-a=1"},
+		},
+		"the row with fewer problems comes first": {
+			own: outcome{down: 30, exits: true}, named: "a b", candidates: []models.Cure{against("a=1"), against("b=1")},
+			outcomes: map[string]outcome{"a=1": {down: 1, exits: true}, "b=1": {down: 10}},
+			want:     []string{"b=1", "a=1"},
 		},
 		"a new loss is no fix": {
 			own: outcome{down: 30}, named: "a", candidates: []models.Cure{against("a=1"), against("a=2")},
@@ -144,10 +181,10 @@ func TestTheRowsOfATable(t *testing.T) {
 			outcomes:    map[string]outcome{"a=1": {down: 5, lost: 137}, "r=1 a=1": {down: 5}},
 			want:        []string{"r=1 a=1", "a=1"},
 		},
-		"a fix that helps only beside another is in the last row": {
+		"a fix that helps only beside another is in the row with all changes": {
 			own: outcome{lost: 400}, named: "a b", candidates: []models.Cure{against("a=1"), against("b=1")},
 			outcomes: map[string]outcome{"b=1": {lost: 200}, "b=1 a=1": {}},
-			want:     []string{"b=1", "b=1 a=1"},
+			want:     []string{"b=1 a=1", "b=1"},
 		},
 		"another kind of loss is no fix": {
 			own: outcome{lost: 500}, named: "a", candidates: []models.Cure{against("a=1")},
@@ -238,7 +275,32 @@ func TestACompanionCountsAgainstTheLossThatItEnds(t *testing.T) {
 func TestASetupThatImprovesAMinorFigureIsNotCalledUseless(t *testing.T) {
 	s := subjectOf(outcome{down: 2, lost: 9}, "a", map[string]outcome{"r=1": {lost: 9}})
 	s.Recommended = []models.Cure{against("r=1")}
-	require.Empty(t, rowsOf(s, false))
+	helpful, rejected := Tabulate(s, false)
+	require.Empty(t, slices.Concat(helpful, rejected))
+}
+
+func TestChangesThatDoNotHelpAreKeptApart(t *testing.T) {
+	s := subjectOf(outcome{down: 30}, "a", nil)
+	s.Candidates, s.Recommended = []models.Cure{against("a=1")}, []models.Cure{against("r=1")}
+	helpful, rejected := Tabulate(s, false)
+	require.Empty(t, helpful)
+	require.Len(t, rejected, 2)
+	for _, a := range rejected {
+		require.Equal(t, useless, a.Rejection.En)
+		require.Equal(t, []uint64{1}, a.Seeds, "one seed has shown that")
+	}
+}
+
+func TestARowHasItsCostInLatencyAndInReplicas(t *testing.T) {
+	s := subjectOf(outcome{down: 30, latency: 1000}, "a b", map[string]outcome{"a=1": {down: 5, latency: 3000}, "b=1": {down: 5, latency: 1050}})
+	s.Candidates = []models.Cure{against("a=1"), against("b=1")}
+	s.CountAckReplicas = func(set []string) int { return map[string]int{"": 2, "a=1": 3, "b=1": 1}[strings.Join(set, " ")] }
+	helpful, _ := Tabulate(s, false)
+
+	require.Equal(t, []result.Change{{Metric: "p50", Before: 1000, After: 3000, Better: -1}}, helpful[0].Price)
+	require.Zero(t, helpful[0].AckReplicas)
+	require.Empty(t, helpful[1].Price, "any change of timing moves it by that much")
+	require.Equal(t, [2]int{2, 1}, helpful[1].AckReplicas)
 }
 
 func TestTheCostOfAMigrationComesFirst(t *testing.T) {
@@ -247,6 +309,7 @@ func TestTheCostOfAMigrationComesFirst(t *testing.T) {
 	s.Candidates = []models.Cure{against("a=1").Plus(models.Mitigation(nil, "controllers", "mode=controller"))}
 	helpful, _ := Tabulate(s, false)
 	require.Equal(t, "controllers; cost", helpful[0].TradeOff.En)
+	require.Equal(t, "controller mode + 1 more", helpful[0].Label.En)
 }
 
 func TestTheFiguresOfALossAreThoseOfASeedThatHasIt(t *testing.T) {

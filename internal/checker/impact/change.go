@@ -60,6 +60,11 @@ func (f Figure) Improves(without, with result.WorstSeed) bool {
 	return isMoreAvailable || IsClearlyLess(after.PeakLag, before.PeakLag)
 }
 
+// ImprovesAny reports whether a change leaves clearly less of any loss, downtime or failed sends, notable or not.
+func ImprovesAny(without, with result.WorstSeed) bool {
+	return slices.ContainsFunc(figures, func(f Figure) bool { return f.Rank <= RankFailed && f.Improves(without, with) })
+}
+
 // isShorter reports whether a period has ended, and is clearly shorter than another: by a fifth, and by a second.
 func isShorter(after, before result.Extent) bool {
 	return !after.Open && IsClearlyLess(after.Length, before.Length) && after.Length+result.Int(1) <= before.Length
