@@ -1,13 +1,19 @@
 package report
 
 import (
+	"cmp"
 	"io"
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/base/textfile"
+	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/result"
 )
+
+// This file writes the table of results for github-action-benchmark, which keeps a history of it.
 
 var trackerFormat = format{
 	Name:   "benchmark-action",
@@ -15,12 +21,8 @@ var trackerFormat = format{
 	Render: tracker,
 }
 
-// trackerMetrics are numbers of which less is better: that tool alerts on the ratio of two values.
-var trackerMetrics = []string{
-	"write_downtime", "read_downtime", "write_outage", "read_outage", "peak_lag", "lost", "duplicates", "failed_sends", "violations", "p99", "amplification",
-}
-
-type trackerEntry struct {
+// Series is the newest value of a chart in that history.
+type Series struct {
 	Name  string        `json:"name"`
 	Unit  string        `json:"unit"`
 	Value result.Number `json:"value"`
@@ -29,50 +31,76 @@ type trackerEntry struct {
 }
 
 func tracker(w io.Writer, f *result.File, _ Options) error {
-	entries := []trackerEntry{}
+	all := []Series{}
 	for _, s := range sections(f) {
 		for _, y := range s.systems {
-			for _, name := range trackerMetrics {
-				v := y.statOfEverySeed(name)
-				if v.n == 0 || v.median.IsNever() {
-					continue
-				}
-				e := trackerEntry{Name: s.Name + " / " + y.name + " / " + name, Unit: "count", Value: v.median, Extra: y.listSeeds()}
-				if about, ok := result.LookupMetric(name); ok && about.Unit != result.UnitCount {
-					e.Unit = string(about.Unit)
-				}
-				e.Extra += prefixed("\n", y.wordNotes())
-				if v.spread() {
-					e.Range = v.min.String() + ".." + v.max.String()
-				}
-				entries = append(entries, e)
+			r := shownRun(y)
+			if r == nil {
+				continue
 			}
-			entries = append(entries, throughputEntries(s, y)...)
+
+			notes := prefixed("\n", y.wordNotes())
+			if isBenchmark(r) {
+				notes += "\n" + languageOf("en").throughputLine(r)
+			}
+			for _, series := range ListSeries(s.Name+" / "+y.name, r, y.everySeed) {
+				series.Extra += notes
+				all = append(all, series)
+			}
 		}
 	}
-	return textfile.WriteJSON(w, entries)
+	return textfile.WriteJSON(w, all)
 }
 
-// statOfEverySeed collects a metric of all seeds that ran, so that a chart does not follow the luck of one.
-func (y *system) statOfEverySeed(name string) stat { return collect(y.everySeed, metricOf(name)) }
-
-func (y *system) listSeeds() string {
-	seeds := sliceutil.Map(y.everySeed, func(r *result.Result) uint64 { return r.Seed })
+// ListSeries returns the row of a run, and its range over some runs that include it. It has only the columns that every table has, so
+// that no chart has gaps.
+func ListSeries(subject string, shown *result.Result, runs []*result.Result) (list []Series) {
+	seeds := sliceutil.Map(runs, func(r *result.Result) uint64 { return r.Seed })
 	slices.Sort(seeds)
-	return "seeds " + seedList(seeds)
+	origin := "seed " + strconv.FormatUint(shown.Seed, 10)
+	if len(seeds) > 1 {
+		origin += " of the seeds " + seedList(seeds)
+	}
+
+	row, rows := summary.ReadRun(shown), summary.ListRows(runs)
+	for _, c := range summary.Columns {
+		if isCharted := c.IsFixed || c.IsThroughput(); !isCharted || !row.Has(c.Key) {
+			continue
+		}
+
+		form := chooseForm(c)
+		series := Series{Name: subject + " / " + form.name, Unit: form.unit, Value: form.convert(row[c.Key].Number)}
+		series.Extra = c.Name.In("en") + " " + c.Word(row) + "\n" + origin
+		if v := statOf(sliceutil.Map(c.ListValues(rows), form.convert)); v.spread() {
+			series.Range = v.min.String() + ".." + v.max.String()
+		}
+		list = append(list, series)
+	}
+	return list
 }
 
-// throughputEntries are those of a benchmark. Less has to be better, so the sustainable rate is given as its reciprocal.
-func throughputEntries(s *section, y *system) []trackerEntry {
-	r := shownRun(y)
-	rate, p50 := y.statOfEverySeed("sustainable_throughput").median, y.statOfEverySeed("p50").median
-	if r == nil || !isBenchmark(r) || rate <= 0 {
-		return nil
+// seriesForm is a column in a form of which less is better.
+type seriesForm struct {
+	name, unit string
+	convert    func(result.Number) result.Number
+}
+
+// chooseForm suits the action's alert, which is on the ratio of two values. That ratio is 2 if twice as many messages miss the SLO, or
+// if the throughput is halved.
+func chooseForm(c summary.Column) seriesForm {
+	switch {
+	case c.Group == summary.GroupAvailability:
+		name := strings.Replace(c.Key, "availability", "unavailability", 1)
+		return seriesForm{name, "%", func(share result.Number) result.Number { return result.Int(100) - share }}
+	case c.IsThroughput():
+		_, phase, _ := strings.Cut(c.Title.In("en"), "\n")
+		return seriesForm{"time_per_message" + prefixed("_", phase), "us", invertRate}
 	}
-	prefix, extra := s.Name+" / "+y.name+" / ", y.listSeeds()+"\n"+languageOf("en").throughputLine(r)
-	entries := []trackerEntry{{Name: prefix + "time_per_message", Unit: "us", Value: result.Ratio(int64(result.Int(1e6)), int64(rate)), Extra: extra}}
-	if !p50.IsNever() {
-		entries = append(entries, trackerEntry{Name: prefix + "p50", Unit: "s", Value: p50, Extra: extra})
-	}
-	return entries
+	return seriesForm{c.Key, cmp.Or(strings.TrimSpace(c.Unit), "messages"), func(n result.Number) result.Number { return n }}
+}
+
+// invertRate returns the microseconds for one message. A rate below 1/s counts as that: JSON has no infinity, a missing value would raise
+// no alert, and one message more during an outage would double the figure.
+func invertRate(rate result.Number) result.Number {
+	return result.Ratio(int64(result.Int(1e6)), int64(max(rate, result.Int(1))))
 }

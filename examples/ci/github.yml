@@ -1,5 +1,6 @@
-# A complete GitHub Actions workflow. A pull request gets a verdict and a table of loss, downtime and sustainable throughput, and fails if it
-# makes a cluster worse. Each commit of main is added to a history. Copy it to .github/workflows/mqsim.yml.
+# A complete GitHub Actions workflow. A pull request gets a verdict and a table of availability, loss and throughput, and fails if it
+# makes a cluster worse. Each commit of main is added to a benchmark history on the branch gh-pages, which the workflow creates and pushes.
+# Copy it to .github/workflows/mqsim.yml.
 name: mqsim
 on:
   pull_request:
@@ -70,8 +71,8 @@ jobs:
           git ls-remote --exit-code origin refs/heads/gh-pages ||
             git push origin "$(git -c user.name=mqsim -c user.email=mqsim commit-tree -m 'Begin the history' "$(git mktree </dev/null)"):refs/heads/gh-pages"
       # The action draws its charts in dev/bench on the branch gh-pages. Publish that branch with GitHub Pages to see them.
-      # Downtime below 5 s is charted as 5 s, so that tiny changes raise no alert.
       # Any edit can move a figure as much as another seed would, so the thresholds lie above that noise. A new MQSIM_REVISION can move all figures.
+      # An alert compares by ratio, and a figure near 0 can double by chance. So it only comments on the commit, and does not fail the job.
       - uses: benchmark-action/github-action-benchmark@v1
         with:
           name: Sustainable rate

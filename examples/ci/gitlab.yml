@@ -1,5 +1,5 @@
-# A complete GitLab job. A merge request gets a verdict and a table of loss, downtime and sustainable throughput, and fails if it makes a
-# cluster worse. On the default branch, the job keeps all figures as artifacts. Include it in .gitlab-ci.yml.
+# A complete GitLab job. A merge request gets a verdict and a table of availability, loss and throughput, and fails if it makes a
+# cluster worse. On the default branch, its artifacts are the benchmark history. Include it in .gitlab-ci.yml.
 mqsim:
   image: golang:1.27
   stage: test  # if your `stages` lack this one, name one of them

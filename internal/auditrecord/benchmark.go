@@ -4,7 +4,10 @@ import "github.com/mqsim/mqsim/result"
 
 // This file has what compare --against measures for its table and its history.
 
-// MainFailures are the IDs of the failures that they always have, if the cluster has them.
+// TrackedFailure is the crash of a broker. It is the one that the history has, because every cluster can suffer it.
+const TrackedFailure = "dies"
+
+// MainFailures are the IDs of the failures that the table always has, if the cluster has them.
 var MainFailures = []string{"dies", "freezes", "cut-off", "loses-power", "disk-lost", "controller-dies", "rack-1", "rolling"}
 
 // FailureMetrics are the figures of a failure.
@@ -19,12 +22,6 @@ func (s Symptom) Metric() string {
 func SelectDowntime(d result.Downtime, metric string) (seconds result.Number, ok bool) {
 	seconds, ok = map[string]result.Number{Writes.Metric(): d.Writes, Reads.Metric(): d.Reads}[metric]
 	return seconds, ok
-}
-
-// Mean is a figure of a failure over several seeds. An outage that lasts until the repair counts with the length of the failure.
-type Mean struct {
-	Failure, Metric string
-	Value           result.Number
 }
 
 // States are those in which a rate is measured, as package capacity names them.

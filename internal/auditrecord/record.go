@@ -34,8 +34,8 @@ type Record struct {
 	// Storage is missing in audits before 0.7.0, and for servers whose data the files do not locate.
 	Storage []Storage `json:"storage,omitempty"`
 
-	// Means is set if the extent is Tracked.
-	Means []Mean `json:"-"`
+	// Runs has one for each seed of TrackedFailure, if the extent is Tracked.
+	Runs []*result.Result `json:"-"`
 	// Digest is set in an Outline. Clusters with equal digests have equal effects.
 	Digest string `json:"-"`
 }

@@ -13,7 +13,7 @@ const (
 	Baseline        // without plans and tuning, which the gate does not read
 	Unfixed         // also without fixes, which it seldom reads
 	Outline         // without any simulation: only what follows from the files
-	Tracked         // only Record.Means, and ID and Lost of the events
+	Tracked         // only Record.Runs
 )
 
 // NeedsFixes is the gate's reason for not judging a change against an Unfixed baseline. The caller then repeats that audit with fixes.

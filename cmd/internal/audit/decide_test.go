@@ -370,7 +370,7 @@ func TestOutcomeHasTheMetricsOfSeveralOutages(t *testing.T) {
 		Incidents: []result.Incident{down(10, 20, nil), down(40, 55, nil)},
 		Metrics:   result.Metrics{"write_downtime": result.Int(25), "write_outage": result.Int(15)},
 	})
-	require.Equal(t, result.Int(25), o.findWorst("write_downtime", 0))
+	require.Equal(t, result.Int(25), o.downtime.Writes)
 	require.Equal(t, result.Int(15), o.longest)
 }
 

@@ -25,7 +25,7 @@ type Outcome struct {
 	Notes []i18n.Text
 
 	audit   *audit.Report
-	history map[string][]tracked // by format
+	history map[string][]report.Series // by format
 }
 
 // Render writes one report, in one of gate.Formats or WorkTreeFormats. verbose applies to the verdict.
