@@ -7,6 +7,8 @@ import (
 
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/checker/impact"
+	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -41,10 +43,14 @@ type Figure struct {
 	// Situation is healthy or broker-down for a rate, the ID of an audit's failure, or run: and the name of a scenario or case.
 	Situation string      `json:"situation"`
 	Label     result.Text `json:"label"`
-	Metric    string      `json:"metric"`
-	// Base and New are absent if that side lacks the figure, and null for an outage that lasts until the repair.
+	// Metric is the key of a summary.Column for a scenario, whose values are those of the worst seed. Before 0.9.0, they were means.
+	Metric string `json:"metric"`
+	// Base and New are absent if that side lacks the figure, and null for an outage of an audit that lasts until the repair.
 	Base *result.Number `json:"base,omitempty"`
 	New  *result.Number `json:"new,omitempty"`
+	// IsBaseOpen and IsNewOpen say that an outage of a scenario had not ended, so that the value is a lower bound.
+	IsBaseOpen bool `json:"base_open,omitempty"`
+	IsNewOpen  bool `json:"new_open,omitempty"`
 	// Percent is the change as a share of Base; null if there is none.
 	Percent result.Number `json:"percent"`
 	Class   Class         `json:"class"`
@@ -66,8 +72,9 @@ func (c *Comparison) tabulate() {
 		}
 
 		b := Benchmark{Scenario: p.name.Scenario, System: p.name.System, Figures: p.listRates(), isOfNewScenario: p.isOfNewScenario()}
+		columns := c.chooseColumns(p.name.Scenario)
 		for _, s := range p.selectSamples() {
-			b.Figures = append(b.Figures, p.listRunFigures(s)...)
+			b.Figures = append(b.Figures, p.listRunFigures(s, columns)...)
 			b.seeds, b.cases = max(b.seeds, len(s.now.valid())), b.cases+1
 		}
 		b.Figures = append(b.Figures, p.listFailureFigures()...)
@@ -155,57 +162,6 @@ func (p *clusterPair) listRates() (list []Figure) {
 	return list
 }
 
-// measure returns the mean of a metric over the valid seeds; nil if none has it.
-func (s sample) measure(metric string) *result.Number {
-	all := seriesOf(s.valid(), metric, "")
-	if len(all.values) == 0 {
-		return nil
-	}
-	return new(all.mean())
-}
-
-// selectSamples returns the runs of the cluster's scenario or its cases, apart from those that are invalid now.
-func (p *clusterPair) selectSamples() []pair {
-	return slices.DeleteFunc(slices.Clone(p.samples), func(s pair) bool {
-		first := s.now.results[0]
-		return p.findFamily(first.Scenario) != p.now.Record.Scenario || first.System != p.name.System || s.now.invalid()
-	})
-}
-
-// labelRun names the runs of a scenario or of a case.
-func (c *Comparison) labelRun(scenario string) i18n.Text {
-	if parent := c.parents[scenario]; parent != "" {
-		return i18n.Textf("case %s", strings.TrimPrefix(scenario, parent+"."))
-	}
-	return i18n.Textf("scenario %s", scenario)
-}
-
-// listRunFigures returns the loss and the downtime in some runs of the scenario, and any other figure of theirs that has clearly moved.
-func (p *clusterPair) listRunFigures(s pair) (list []Figure) {
-	first := s.now.results[0]
-	situation, label := runPrefix+first.Scenario, p.labelRun(first.Scenario)
-	moved := slices.Concat(p.shown(Regression, false), p.shown(Waived, false), p.shown(Improvement, false), p.shown(Cost, false))
-	for i := range p.Rows {
-		r := &p.Rows[i]
-		if r.Scenario != first.Scenario || r.System != first.System {
-			continue
-		}
-
-		r.tabulated = slices.Contains(auditrecord.FailureMetrics, r.Metric) && r.Class != Within
-		if r.tabulated || slices.ContainsFunc(moved, func(o Row) bool { return r.sameSystem(o) && o.Metric == r.Metric }) {
-			list = append(list, Figure{Situation: situation, Label: label, Metric: r.Metric, Base: &r.Base, New: &r.New, Percent: r.Percent, Class: r.Class})
-		}
-	}
-
-	for _, metric := range auditrecord.FailureMetrics {
-		was, is := s.base.measure(metric), s.now.measure(metric)
-		if is != nil && !slices.ContainsFunc(list, func(f Figure) bool { return f.Metric == metric }) {
-			list = append(list, newFigure(situation, label, metric, was, is, chooseNoise(metric)))
-		}
-	}
-	return list
-}
-
 // listFailureFigures returns the loss and the downtime in the audit's main failures, and in any other that shows a problem.
 // A new system of a scenario has none, because its audit is not judged.
 func (p *clusterPair) listFailureFigures() (list []Figure) {
@@ -259,18 +215,22 @@ func (c *auditedCluster) measure(failure, metric string) *result.Number {
 // electionNoise is by how much the phases of heartbeats and elections move an outage from seed to seed.
 const electionNoise = 3 * second
 
-// chooseNoise returns the test of whether two values of a loss or a downtime are alike.
+// chooseNoise returns the test of whether two values of a figure are alike, although each is that of a single seed.
 func chooseNoise(metric string) func(was, is result.Number) bool {
-	if figureOf(metric).kind == loss {
-		return areAlikeLosses
+	switch f := figureOf(metric); {
+	case f.kind == loss: // the count depends on the moment of the last flush or fetch
+		return func(was, is result.Number) bool { return max(was, is) <= 2*min(was, is) }
+	case strings.HasSuffix(metric, "_downtime"):
+		return func(was, is result.Number) bool { return isWithinThird(was, is, electionNoise) }
+	case strings.HasSuffix(metric, "_availability"):
+		return func(was, is result.Number) bool { return isWithinThird(100*one-was, 100*one-is, f.floor) }
+	case strings.HasPrefix(metric, summary.Throughput):
+		return func(was, is result.Number) bool { return max(was-is, is-was) <= was/10 }
 	}
-	return areAlikeOutages
+	return func(was, is result.Number) bool { return isWithinThird(was, is, result.Int(impact.FewMessages)) }
 }
 
-// areAlikeOutages allows for an audit's single seed.
-func areAlikeOutages(was, is result.Number) bool {
-	return max(was-is, is-was) <= max(electionNoise, max(was, is)/3)
+// isWithinThird reports whether two values differ by at most a third of the larger one, or by a floor.
+func isWithinThird(was, is, floor result.Number) bool {
+	return max(was-is, is-was) <= max(floor, max(was, is)/3)
 }
-
-// areAlikeLosses allows for the count, which depends on the moment of the last flush or fetch.
-func areAlikeLosses(was, is result.Number) bool { return max(was, is) <= 2*min(was, is) }

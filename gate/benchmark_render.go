@@ -1,13 +1,14 @@
 package gate
 
 import (
-	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/layout"
+	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/report/benchtable"
 	"github.com/mqsim/mqsim/result"
 )
@@ -67,38 +68,38 @@ func (s *section) add(b Benchmark, isAmongOthers, all bool) {
 	}
 
 	system := benchtable.Row{Name: i18n.Raw(b.System)}
-	var runs, details [][]Figure
+	var runs, failures [][]Figure
 	var limits []i18n.Text
 	for _, figures := range groupBySituation(b.Figures) {
 		switch f := figures[0]; {
 		case slices.Contains(auditrecord.States[:], f.Situation):
-			*selectCell(&system, f) = f.makeCell()
+			f.place(&system)
 			if !f.Limit.IsZero() {
 				limits = append(limits, i18n.Textf("%s (%s)", f.Limit, f.Label))
 			}
 		case strings.HasPrefix(f.Situation, runPrefix):
 			runs = append(runs, figures)
 		default:
-			details = append(details, figures)
+			failures = append(failures, figures)
 		}
 	}
 
-	for _, metric := range auditrecord.FailureMetrics {
-		if f, isMeasured := findWorst(slices.Concat(runs...), metric); isMeasured {
-			*selectCell(&system, f) = f.makeCell()
+	for _, c := range summary.Columns {
+		if f, isMeasured := findWorst(slices.Concat(runs...), c); isMeasured {
+			f.place(&system)
 		}
 	}
 	if len(runs) > 0 || system.Healthy.Value != nil {
 		s.systems = append(s.systems, system)
 	}
 
-	if len(runs) > 1 {
-		details = slices.Concat(runs, details)
+	if len(runs) == 1 { // the row of the system has it
+		runs = nil
 	}
-	for _, figures := range details {
+	for _, figures := range slices.Concat(runs, failures) {
 		row := benchtable.Row{Name: qualify(figures[0].Label)}
 		for _, f := range figures {
-			*selectCell(&row, f) = f.makeCell()
+			f.place(&row)
 		}
 		if all || slices.ContainsFunc(figures, func(f Figure) bool { return f.Class != figureUnchanged }) {
 			s.changed = append(s.changed, row)
@@ -116,60 +117,67 @@ func (s *section) add(b Benchmark, isAmongOthers, all bool) {
 	}
 }
 
-// groupBySituation returns the figures that have a column, for each situation. Those of one situation follow each other.
+// groupBySituation returns the figures of each situation, which follow each other.
 func groupBySituation(figures []Figure) (groups [][]Figure) {
 	for _, f := range figures {
-		last := len(groups) - 1
-		switch {
-		case selectCell(new(benchtable.Row), f) == nil:
-		case last >= 0 && groups[last][0].Situation == f.Situation:
+		if last := len(groups) - 1; last >= 0 && groups[last][0].Situation == f.Situation {
 			groups[last] = append(groups[last], f)
-		default:
+		} else {
 			groups = append(groups, []Figure{f})
 		}
 	}
 	return groups
 }
 
-// selectCell returns the place of a figure in a row; nil if the table has no column for it.
-func selectCell(row *benchtable.Row, f Figure) *benchtable.Figure {
-	if state := slices.Index(auditrecord.States[:], f.Situation); state >= 0 {
-		return []*benchtable.Figure{&row.Healthy, &row.BrokerDown}[state]
+// place puts a figure into its column of a row.
+func (f Figure) place(row *benchtable.Row) {
+	state, column := slices.Index(auditrecord.States[:], f.Situation), slices.Index(auditrecord.FailureMetrics, f.Metric)
+	switch {
+	case state >= 0:
+		*[]*benchtable.Figure{&row.Healthy, &row.BrokerDown}[state] = f.makeCell()
+	case strings.HasPrefix(f.Situation, runPrefix):
+		if row.Results == nil {
+			row.Results = map[string]benchtable.Figure{}
+		}
+		row.Results[f.Metric] = f.makeCell()
+	case column >= 0:
+		*[]*benchtable.Figure{&row.Lost, &row.Writes, &row.Reads}[column] = f.makeCell()
 	}
-	if column := slices.Index(auditrecord.FailureMetrics, f.Metric); column >= 0 {
-		return []*benchtable.Figure{&row.Lost, &row.Writes, &row.Reads}[column]
-	}
-	return nil
 }
 
-// findWorst returns a metric in the worst case of each side. That need not be the same case, so the figure has the class of the one that
-// explains its move: the worst one now if it has grown, and otherwise the one that was the worst.
-func findWorst(figures []Figure, metric string) (worst Figure, isMeasured bool) {
-	figures = slices.DeleteFunc(figures, func(f Figure) bool { return f.Metric != metric })
+// findWorst returns a column in the worst case of each side. That need not be the same case, so the figure has the class of the one that
+// explains its move: the worst one now if it has got worse, and otherwise the one that was the worst.
+func findWorst(figures []Figure, c summary.Column) (worst Figure, isMeasured bool) {
+	figures = slices.DeleteFunc(figures, func(f Figure) bool { return f.Metric != c.Key })
 	if len(figures) == 0 {
 		return worst, false
 	}
 
-	orZero := func(value *result.Number) result.Number { return *cmp.Or(value, new(result.Number)) }
-	is := slices.MaxFunc(figures, func(a, b Figure) int { return a.New.Cmp(*b.New) })
-	was := slices.MaxFunc(figures, func(a, b Figure) int { return orZero(a.Base).Cmp(orZero(b.Base)) })
+	compareHarm := func(a, b *result.Number) int { return -c.Better * a.Cmp(*b) }
+	is := slices.MaxFunc(figures, func(a, b Figure) int { return compareHarm(a.New, b.New) })
+	figures = slices.DeleteFunc(figures, func(f Figure) bool { return f.Base == nil })
+	if len(figures) == 0 {
+		return is, true
+	}
+
+	was := slices.MaxFunc(figures, func(a, b Figure) int { return compareHarm(a.Base, b.Base) })
 	worst = is
-	if is.New.Cmp(orZero(was.Base)) < 0 {
+	if compareHarm(is.New, was.Base) < 0 {
 		worst = was
 	}
-	if worst.Base == nil || was.Situation != is.Situation {
-		worst.Base, worst.New = was.Base, is.New
-		if worst.Base != nil && *worst.Base == *worst.New {
-			worst.Class = figureUnchanged
-		}
+	worst.Base, worst.IsBaseOpen = was.Base, was.IsBaseOpen
+	worst.New, worst.IsNewOpen = is.New, is.IsNewOpen
+	if c.Format(*worst.Base) == c.Format(*worst.New) && worst.IsBaseOpen == worst.IsNewOpen {
+		worst.Class = figureUnchanged
 	}
 	return worst, true
 }
 
 func (f Figure) makeCell() benchtable.Figure {
-	cell := benchtable.Figure{Value: f.New, Note: f.wordNote()}
-	if f.Class != figureUnchanged && (f.Base == nil || f.New == nil || *f.Base != *f.New) {
-		cell.Was = f.Base
+	cell := benchtable.Figure{Value: f.New, IsLowerBound: f.IsNewOpen, Note: f.wordNote()}
+	isEqual := f.Base != nil && f.New != nil && *f.Base == *f.New && f.IsBaseOpen == f.IsNewOpen
+	if f.Class != figureUnchanged && !isEqual {
+		cell.Was, cell.WasLowerBound = f.Base, f.IsBaseOpen
 	}
 	cell.Mark = map[Class]benchtable.Mark{Regression: benchtable.Worse, Improvement: benchtable.Better}[f.Class]
 	return cell
@@ -202,11 +210,10 @@ func wordCaption(systems []Benchmark) (sentences []i18n.Text) {
 
 	switch {
 	case cases > 1:
-		sentences = append(sentences, i18n.Pluralf(seeds, "Loss and downtime are those of each system's worst case, with %d seed.",
-			"Loss and downtime are those of each system's worst case, as means of up to %d seeds.", seeds))
+		sentences = append(sentences, i18n.Pluralf(seeds, "Each result is that of the system's worst case, with %d seed.",
+			"Each result is that of the system's worst case, on the worst of up to %d seeds.", seeds))
 	case cases == 1:
-		sentences = append(sentences, i18n.Pluralf(seeds, "Loss and downtime are those of the scenario's run, with %d seed.",
-			"Loss and downtime are those of the scenario's runs, as means of up to %d seeds.", seeds))
+		sentences = append(sentences, i18n.Pluralf(seeds, "The results are those of %d seed.", "The results are those of the worst of up to %d seeds.", seeds))
 	}
 	if !slices.ContainsFunc(systems, func(b Benchmark) bool { return !b.isOfNewScenario }) {
 		sentences = append(sentences, i18n.T("The scenario is new, so it is judged by its expectations alone."))
@@ -217,9 +224,35 @@ func wordCaption(systems []Benchmark) (sentences []i18n.Text) {
 	return sentences
 }
 
-func tabulateSituations(rows []benchtable.Row) *benchtable.Table {
-	return &benchtable.Table{Subject: i18n.T("situation"), Rows: rows}
+// arrangeTables returns the tables of some rows, with a title for their names. Side by side, the columns would fit neither a log nor a
+// comment. So a scenario's throughput stands below its other results, and the failures of an audit stand last.
+func arrangeTables(subject i18n.Text, rows []benchtable.Row) []*benchtable.Table {
+	results, rates, failures := &benchtable.Table{Subject: subject}, &benchtable.Table{Subject: subject}, &benchtable.Table{Subject: subject}
+	for _, row := range rows {
+		if row.Results == nil && row.Healthy.Value == nil {
+			failures.Rows = append(failures.Rows, row)
+			continue
+		}
+
+		others := benchtable.Row{Name: row.Name, Results: maps.Clone(row.Results)}
+		row.Results = maps.Clone(row.Results)
+		maps.DeleteFunc(others.Results, func(key string, _ benchtable.Figure) bool { return strings.HasPrefix(key, summary.Throughput) })
+		maps.DeleteFunc(row.Results, func(key string, _ benchtable.Figure) bool { return !strings.HasPrefix(key, summary.Throughput) })
+		if len(others.Results) > 0 {
+			results.Rows = append(results.Rows, others)
+		}
+		if len(row.Results) > 0 || row.Healthy.Value != nil {
+			rates.Rows = append(rates.Rows, row)
+		}
+	}
+	return slices.DeleteFunc([]*benchtable.Table{results, rates, failures}, func(t *benchtable.Table) bool { return len(t.Rows) == 0 })
 }
+
+// The titles of the first column.
+const (
+	bySystem    i18n.Msg = "system"
+	bySituation i18n.Msg = "situation"
+)
 
 func countUnchanged(n int) i18n.Text {
 	return i18n.Pluralf(n, "%d situation is the same or within the noise", "%d situations are the same or within the noise", n)
@@ -232,22 +265,25 @@ func (s *section) writeText(w *strings.Builder, lang string) {
 			w.WriteString(indent + layout.Release(line) + "\n")
 		}
 	}
-	writeTable := func(t *benchtable.Table) {
-		if len(t.Rows) > 0 {
+	writeTables := func(subject i18n.Msg, rows []benchtable.Row) {
+		for i, t := range arrangeTables(subject.Text(), rows) {
+			if i > 0 {
+				w.WriteString("\n")
+			}
 			head, body := t.Text(lang).Lines(textWidth - len(indent))
 			write(slices.Concat(head, slices.Concat(body...)))
 		}
 	}
 
 	w.WriteString("\n" + indent + s.title + "\n")
-	writeTable(&benchtable.Table{Rows: s.systems})
+	writeTables(bySystem, s.systems)
 	if len(s.caption) > 0 {
 		write(layout.Wrap(joinSentences(s.caption).In(lang), textWidth-len(indent)))
 	}
 	if len(s.changed) > 0 && len(s.systems) > 0 {
 		w.WriteString("\n")
 	}
-	writeTable(tabulateSituations(s.changed))
+	writeTables(bySituation, s.changed)
 
 	notes := s.assumptions
 	if len(s.unchanged) > 0 {

@@ -236,16 +236,22 @@ func (c *Comparison) locateChange(d Difference) (at string) {
 }
 
 func (m *markdownPage) writeSection(s *section) {
-	writeSituations := func(rows []benchtable.Row) { m.writeTable(tabulateSituations(rows).Markdown(m.lang)) }
+	writeRows := func(subject i18n.Msg, rows []benchtable.Row) {
+		writeSome(m, rows, func(shown []benchtable.Row) {
+			for _, t := range arrangeTables(subject.Text(), shown) {
+				m.writeTable(t.Markdown(m.lang))
+			}
+		})
+	}
 
 	m.writeBlock("#### " + layout.Escape(s.title))
-	writeSome(m, s.systems, func(rows []benchtable.Row) { m.writeTable((&benchtable.Table{Rows: rows}).Markdown(m.lang)) })
+	writeRows(bySystem, s.systems)
 	if len(s.caption) > 0 {
 		m.writeBlock(m.escape(joinSentences(s.caption)))
 	}
-	writeSome(m, s.changed, writeSituations)
+	writeRows(bySituation, s.changed)
 	if len(s.unchanged) > 0 {
-		m.fold(countUnchanged(len(s.unchanged)), func() { writeSome(m, s.unchanged, writeSituations) })
+		m.fold(countUnchanged(len(s.unchanged)), func() { writeRows(bySituation, s.unchanged) })
 	}
 }
 

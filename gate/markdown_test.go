@@ -28,6 +28,46 @@ func TestASystemHasItsWorstCaseOnEachSide(t *testing.T) {
 	}
 }
 
+func TestTheLowestAvailabilityIsTheWorstCase(t *testing.T) {
+	figures := []Figure{lossInCase("a", 90, 90, figureUnchanged), lossInCase("b", 100, 60, Regression)}
+	for i := range figures {
+		figures[i].Metric = "write_availability"
+	}
+	c := &Comparison{Verdict: "ok", Benchmarks: []Benchmark{{Scenario: "shop", System: "kafka", Figures: figures}}}
+	assert.Contains(t, c.Markdown("en", false, CommentLimit), "\n| kafka | ❌ 60% (was&nbsp;90%) |\n")
+}
+
+// tabulateDowntime returns the comment on a scenario whose seeds have some write downtimes, in runs of 100 s.
+func tabulateDowntime(was, is []int64) string {
+	fileOf := func(downtimes []int64) *result.File {
+		f := &result.File{}
+		for i, seconds := range downtimes {
+			metrics := result.Metrics{"write_downtime": result.Int(seconds), "write_outage": result.Int(seconds), "write_availability": result.Int(100 - seconds)}
+			f.Results = append(f.Results, &result.Result{Scenario: "shop", System: "kafka", Seed: uint64(i + 1), Verdict: result.Pass, Metrics: metrics})
+		}
+		return f
+	}
+
+	c := Compare(fileOf(was), fileOf(is), Budgets(result.Int(5), nil), true)
+	cluster := &auditedCluster{Name: "kafka", Record: &auditrecord.Record{Scenario: "shop"}}
+	c.clusters = []*clusterPair{{Comparison: c, name: Run{Scenario: "shop", System: "kafka"}, now: cluster, throughput: &auditrecord.Throughput{}}}
+	c.tabulate()
+	return c.Markdown("en", false, CommentLimit)
+}
+
+func TestAScenarioHasTheResultsOfItsWorstSeed(t *testing.T) {
+	comment := tabulateDowntime([]int64{10, 12, 10, 10}, []int64{40, 40, 46, 40})
+	assert.Contains(t, comment, "| system | write availability | write downtime | lost | failed sends |")
+	assert.Contains(t, comment, "| kafka | ❌ 54% (was&nbsp;88%) | ❌ 46 s (was&nbsp;12&nbsp;s) | 0 | 0 |")
+	assert.Contains(t, comment, "the worst of up to 4 seeds")
+}
+
+func TestARegressionThatTheWorstSeedHidesIsListedBelowTheTable(t *testing.T) {
+	comment := tabulateDowntime([]int64{10, 10, 10, 10, 10, 10, 10, 10, 10, 50}, []int64{45, 45, 45, 45, 45, 45, 45, 45, 45, 45})
+	assert.Contains(t, comment, "| kafka | 55% | 45 s | 0 | 0 |")
+	assert.Regexp(t, `(?s)Other figures that have moved.*\| ❌ \| shop \| kafka \| write downtime \|`, comment)
+}
+
 func TestARateGetsNoTickWithOfflinePartitionsOrBesideANewProblem(t *testing.T) {
 	render := func(offline int, problems ...Problem) string {
 		c := &Comparison{Verdict: "ok", Audited: problems}

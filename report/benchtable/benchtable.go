@@ -1,4 +1,4 @@
-// Package benchtable is the benchmark table: a row for each system, with its lost messages, its downtime and its sustainable throughput.
+// Package benchtable is the benchmark table: a row for each system, with its results, or its loss and downtime in an audit, and its sustainable throughput.
 // The reports of compare --against and of capacity --target open with it. It only lays out what its caller has measured and judged.
 package benchtable
 
@@ -9,6 +9,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/layout"
+	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -26,7 +27,9 @@ type Row struct {
 	Name i18n.Text
 	// Extra has a cell for each of the table's extra columns. A newline begins a second line.
 	Extra []i18n.Text
-	// Lost counts messages, and Writes and Reads are downtimes in seconds. result.Never lasts until the repair.
+	// Results are the figures of a scenario's run, by the keys of summary.Columns.
+	Results map[string]Figure
+	// Lost, Writes and Reads are those of an audit: a count of messages, and downtimes in seconds. result.Never lasts until the repair.
 	Lost, Writes, Reads Figure
 	// Healthy and BrokerDown are sustainable throughputs in messages per second.
 	Healthy, BrokerDown Figure
@@ -36,8 +39,10 @@ type Row struct {
 type Figure struct {
 	Value *result.Number
 	// Was is the former value of a figure that has changed.
-	Was  *result.Number
-	Mark Mark
+	Was *result.Number
+	// IsLowerBound and WasLowerBound are those of a summary.Value.
+	IsLowerBound, WasLowerBound bool
+	Mark                        Mark
 	// Note is a few words on a second line.
 	Note i18n.Text
 }
@@ -87,6 +92,9 @@ func (t *Table) layOut(lang string, st style) *layout.Table {
 	for i, title := range t.Extra {
 		add(title, true, func(r Row) string { return st.escape(r.Extra[i].In(lang)) })
 	}
+	for _, c := range summary.Columns {
+		add(c.Name.Text(), true, func(r Row) string { return r.Results[c.Key].wordResult(c, lang, st) })
+	}
 	add(i18n.T("lost messages"), true, func(r Row) string { return r.Lost.word(result.UnitCount, lang, st) })
 	add(i18n.T("write downtime"), true, func(r Row) string { return r.Writes.word(result.UnitSeconds, lang, st) })
 	add(i18n.T("read downtime"), true, func(r Row) string { return r.Reads.word(result.UnitSeconds, lang, st) })
@@ -98,7 +106,7 @@ func (t *Table) layOut(lang string, st style) *layout.Table {
 // maxDigits is how many digits a figure gets at most, to tell it from its former value.
 const maxDigits = 5
 
-// word returns the text of a cell. It can break only before the former value and within the note.
+// word returns the cell of a figure that is not among the results.
 func (f Figure) word(unit result.Unit, lang string, st style) string {
 	digits := 2
 	if unit == result.UnitRate {
@@ -107,10 +115,25 @@ func (f Figure) word(unit result.Unit, lang string, st style) string {
 	for digits < maxDigits && f.Was != nil && wordValue(f.Was, unit, digits) == wordValue(f.Value, unit, digits) {
 		digits++
 	}
+	return f.compose(wordValue(f.Value, unit, digits).In(lang), wordValue(f.Was, unit, digits).In(lang), lang, st)
+}
 
-	text := layout.Keep(st.signs[f.Mark] + wordValue(f.Value, unit, digits).In(lang))
+// wordResult returns the cell in a column of the table of results.
+func (f Figure) wordResult(c summary.Column, lang string, st style) string {
+	word := func(value *result.Number, isLowerBound bool) string {
+		if value == nil {
+			return ""
+		}
+		return c.Word(summary.Row{c.Key: {Number: *value, IsLowerBound: isLowerBound}})
+	}
+	return f.compose(word(f.Value, f.IsLowerBound), word(f.Was, f.WasLowerBound), lang, st)
+}
+
+// compose returns the text of a cell. It can break only before the former value and within the note.
+func (f Figure) compose(is, was, lang string, st style) string {
+	text := layout.Keep(st.signs[f.Mark] + is)
 	if f.Was != nil {
-		text = cmp.Or(text, "-") + " " + st.keep(i18n.Sprintf(lang, "(was %s)", wordValue(f.Was, unit, digits)))
+		text = cmp.Or(text, "-") + " " + st.keep(i18n.Sprintf(lang, "(was %s)", was))
 	}
 	if text != "" && !f.Note.IsZero() {
 		text += "\n"

@@ -112,7 +112,7 @@ func TestAWideBudgetDoesNotFoldARow(t *testing.T) {
 
 	start.Replacing("5s", "30s").Write(t, ".")
 	_, out := runInProcess("compare -q --against HEAD . --budget write_downtime=1000%")
-	require.Regexp(t, `\n +kafka +0 +3\d s \(was \S+ s\) `, out)
+	require.Regexp(t, `\n +kafka .*% .* 3\d s \(was \S+ s\) `, out)
 }
 
 // A flush of each message ends the loss of a single broker that loses power, and is slow on this disk.

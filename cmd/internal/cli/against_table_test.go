@@ -2,12 +2,14 @@ package cli
 
 import (
 	"encoding/json"
+	"maps"
+	"slices"
+	"strings"
 	"testing"
 
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/testutil/filetree"
-	"github.com/mqsim/mqsim/internal/testutil/testflag"
 )
 
 // This file has the benchmark table and the history of compare --against.
@@ -28,18 +30,20 @@ expect: {all: [write_downtime < 10s]}
 
 func TestAScenarioHasOneRowForEachSystem(t *testing.T) {
 	const args = "HEAD . -f verdict-markdown"
-	const head = `\| system \| lost messages \| write downtime \| read downtime \| sustainable throughput \| with a broker down \|\n.*\n`
+	const results = `\| system \| write availability \| read availability \| write downtime \| read downtime \| lost \| failed sends \| peak lag \|\n.*\n`
+	const rates = `\n\| system \| throughput during the faults \| throughput after the faults \| sustainable throughput \| with a broker down \|\n.*\n` +
+		`\| kafka \| .* \| [1-9]\S*/s \| 0/s.*\n\| rabbitmq .*\n`
 	t.Chdir(filetree.NewRepository(t, nil))
 
 	start := files{"pay.yaml": twoSystems}
 	start.Write(t, ".")
-	requireGate(t, args, codeOK, `\A### ✅ mqsim compare: OK\n\n.*\n\n#### pay\n\n`+head+
-		`\| kafka \| 0 \| [23]\S* s \| [23]\S* s \| [1-9]\S*/s \| 0/s.*\n\| rabbitmq \| 0 \| [23]\S* s .*\n\n.*judged by its expectations alone`)
+	requireGate(t, args, codeOK, `\A### ✅ mqsim compare: OK\n\n.*\n\n#### pay\n\n`+results+
+		`(\| (kafka|rabbitmq)( \| [78]\d%){2}( \| [23]\S* s){2} \| 0 .*\n){2}`+rates+`\n.*judged by its expectations alone`)
 
 	filetree.CommitAll(t, ".")
 	start.Replacing("duration: 3s", "duration: 8s").Write(t, ".") // the rates stay as they are, and are shown all the same
-	requireGate(t, args, codeFail, `(?s:\A### ❌ .*\*\*pay: kafka\*\*.*#### What has changed.*pay.yaml.*faults.* 3s \| 8s .*)`+head+
-		`\| kafka \| 0 \| ❌ [78]\S* s \(was&nbsp;[23]\S*&nbsp;s\) \| .* \| [1-9]\S*/s \| 0/s.*\n\| rabbitmq `)
+	requireGate(t, args, codeFail, `(?s:\A### ❌ .*\*\*pay: kafka\*\*.*#### What has changed.*pay.yaml.*faults.* 3s \| 8s .*)`+results+
+		`\| kafka \| ❌ [34]\d% \(was&nbsp;[78]\d%\) \| .* \| ❌ [78]\S* s \(was&nbsp;[23]\S*&nbsp;s\) \| .*\n\| rabbitmq .*\n`+rates)
 }
 
 func readHistory(t *testing.T, flags string) map[string]float64 {
@@ -65,17 +69,20 @@ func TestTheHistoryIsNeverEmpty(t *testing.T) {
 	require.Contains(t, out, `"name": "clusters that could be measured"`)
 }
 
-// With min.insync.replicas=1, only a failure that is none of the main ones loses messages.
-func TestTheHistoryCountsTheFailuresThatLoseMessages(t *testing.T) {
-	testflag.Long(t)
-	const scenario = "name: pay\nduration: 1s\nmaxOtherSeeds: 0\nworkload: {producerRate: 5}\n" +
-		"systems: {kafka: {version: '4.1', topic: {replication.factor: 3, min.insync.replicas: 2}}}\n"
-	const count, crash = "./pay.yaml kafka / all / failures_with_loss", "./pay.yaml kafka / dies / lost"
+func TestTheHistoryHasOneRowForEachSystemAndDeployment(t *testing.T) {
+	const broker = "process.roles=broker,controller\nnode.id=1\ncontroller.quorum.voters=1@localhost:9093\n"
+	t.Chdir(filetree.NewRepository(t, files{"pay.yaml": twoSystems, "server.properties": broker}.Replacing("at: 2s", "at: 6s")))
+	history := readHistory(t, "--seeds 2 -f benchmark-action")
 
-	t.Chdir(filetree.NewRepository(t, files{"pay.yaml": scenario}))
-	require.Subset(t, readHistory(t, "--seeds 2 -f benchmark-action"), map[string]float64{count: 0, crash: 0})
-
-	files{"pay.yaml": scenario}.Replacing("replicas: 2", "replicas: 1").Write(t, ".")
-	filetree.CommitAll(t, ".")
-	require.Subset(t, readHistory(t, "--seeds 2 -f benchmark-action"), map[string]float64{count: 1, crash: 0})
+	var names []string
+	for _, subject := range []string{"./pay.yaml kafka / run:pay", "./pay.yaml rabbitmq / run:pay", "./ kafka / dies"} {
+		for figure := range strings.FieldsSeq(`write_unavailability read_unavailability write_downtime read_downtime lost failed_sends peak_lag
+			time_per_message_before time_per_message_during time_per_message_after`) {
+			names = append(names, subject+" / "+figure)
+		}
+	}
+	require.ElementsMatch(t, names, slices.Collect(maps.Keys(history)))
+	require.InDelta(t, 3, history["./pay.yaml kafka / run:pay / write_downtime"], 0.5, "the pause")
+	require.InEpsilon(t, 1e6/5, history["./pay.yaml kafka / run:pay / time_per_message_before"], 0.15, "the offered rate")
+	require.GreaterOrEqual(t, history["./ kafka / dies / write_downtime"], 70.0, "the only broker is down for at least that long")
 }
