@@ -1,10 +1,12 @@
 package report
 
 import (
+	"cmp"
 	"encoding/json"
 	"html/template"
 
 	"github.com/mqsim/mqsim/internal/checker/impact"
+	"github.com/mqsim/mqsim/internal/explain/summary"
 	playpage "github.com/mqsim/mqsim/report/page"
 	"github.com/mqsim/mqsim/result"
 )
@@ -21,7 +23,10 @@ func player(f *result.File, seeds []SeedFindings, lang string) template.HTML {
 		c := *r // without what the page does not show
 		c.Events, c.Flow, c.Fidelity, c.Why, c.Config.Defaults, c.Spread = nil, nil, nil, nil, nil, nil
 		c.Picture = new(*r.Picture)
-		impact.RecordFigures(&c) // a result of an earlier release lacks them
+		impact.RecordFigures(&c) // a result of an earlier release lacks them, and the row of its block
+		block := *cmp.Or(r.Picture.Block, new(result.Block))
+		block.Row = summary.WordRow(r)
+		c.Picture.Block = &block
 		few.Results = append(few.Results, &c)
 	}
 	if few.Results == nil {

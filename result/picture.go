@@ -27,7 +27,7 @@ type Picture struct {
 	// Downtime and Counts are the figures of a report's table. Counts has the harmed messages by kind, unless there are none.
 	Downtime Downtime           `json:"downtime,omitzero"`
 	Counts   map[HarmKind]int64 `json:"counts,omitempty"`
-	// OpenSides are those whose downtime had not ended, so that it is a lower bound.
+	// OpenSides is only in files of earlier releases. The row of Block marks a downtime that had not ended.
 	OpenSides []Side `json:"open_sides,omitempty"`
 	// AllClear says that the run is valid and has no Objections.
 	AllClear bool `json:"all_clear,omitempty"`

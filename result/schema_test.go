@@ -26,8 +26,11 @@ func schemaOf(t reflect.Type) object {
 	case reflect.TypeFor[result.Text]():
 		return object{"anyOf": []object{{"type": "string"}, {"type": "object", "properties": object{"en": object{"type": "string"}, "zh": object{"type": "string"}}, "additionalProperties": false}}}
 	case reflect.TypeFor[result.SeedSpread]():
-		loss := object{"$ref": "#/properties/results/items"}
-		return object{"type": "object", "properties": object{"runs": schemaOf(reflect.TypeFor[[]result.SeedRun]()), "loss": loss}, "additionalProperties": false}
+		whole := object{"$ref": "#/properties/results/items"}
+		properties := object{
+			"runs": schemaOf(reflect.TypeFor[[]result.SeedRun]()), "loss": whole, "others": object{"type": "array", "items": whole}, "worst": object{"type": "integer"},
+		}
+		return object{"type": "object", "properties": properties, "additionalProperties": false}
 	case reflect.TypeFor[result.Verdict]():
 		return object{"enum": []result.Verdict{result.Pass, result.Fail, result.Invalid}}
 	case reflect.TypeFor[result.Class]():

@@ -44,6 +44,22 @@ type Block struct {
 	// Setup is the first entry of the timeline. It is absent if the result has no timeline.
 	Setup Text        `json:"setup,omitzero"`
 	Lines []BlockLine `json:"lines,omitempty"`
+	// Row is the run's row in the table of results. Only the block of a Picture has it.
+	Row []Cell `json:"row,omitempty"`
+}
+
+// Cell is a worded figure of that table. Each row has a cell for every column, so that those of several runs line up.
+type Cell struct {
+	// Key is the metric of the column, or else the kind of its harm. That of a phase is followed by a dot and the phase.
+	Key string `json:"key"`
+	// Title stands above the column, in one or two lines. Neighbours with the same Group have that above their titles.
+	Group Text `json:"group,omitzero"`
+	Title Text `json:"title"`
+	// Value has its unit: "16 s", "≥325 s", or "-" if the run does not measure it.
+	Value string `json:"value"`
+	// IsShown says that a table with this row has the column, and IsGrave that the cell counts a loss or failed sends.
+	IsShown bool `json:"shown,omitempty"`
+	IsGrave bool `json:"grave,omitempty"`
 }
 
 // BlockLine is a fault, an outage or a harm, and its cause. It is read as one sentence, "What: Cause." Any of its parts can be empty.

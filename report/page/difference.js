@@ -5,8 +5,8 @@ import {say, msg, count, fixed, lasting} from './words.js';
 
 const MOST_DIFFERENCES = 4;
 
-/** @type {(kind: string) => (run: Run) => string} */
-const harmFigure = kind => run => count(run.harms.counts[kind] ?? 0);
+/** @type {(key: string) => (run: Run) => string | undefined} */
+const tableFigure = key => run => run.findCell(key)?.value;
 
 /** @param {Run} run */
 function deliveryRate({result}) {
@@ -23,19 +23,19 @@ function medianLatency({result}) {
 
 /** @type {[name: string, figure: (run: Run) => string | undefined][]} The most important first. */
 const FIGURES = [
-  [msg('lost messages'), harmFigure('lost')],
-  [msg('expired or deleted messages'), harmFigure('expired')],
-  [msg('skipped messages'), harmFigure('skipped')],
-  [msg('corrupted messages'), harmFigure('corrupted')],
-  [msg('messages delivered although rejected'), harmFigure('phantom')],
-  [msg('write downtime'), run => run.wordDowntime('write')],
-  [msg('read downtime'), run => run.wordDowntime('read')],
-  [msg('messages lost after delivery'), harmFigure('discarded')],
-  [msg('failed sends'), harmFigure('failed')],
-  [msg('unread messages'), harmFigure('waiting')],
-  [msg('duplicates'), harmFigure('duplicate')],
-  [msg('messages out of order'), harmFigure('reordered')],
-  [msg('weak acks'), harmFigure('weak')],
+  [msg('lost messages'), tableFigure('lost')],
+  [msg('expired or deleted messages'), tableFigure('expired')],
+  [msg('skipped messages'), tableFigure('skipped')],
+  [msg('corrupted messages'), tableFigure('corrupted')],
+  [msg('messages delivered although rejected'), tableFigure('phantom')],
+  [msg('write downtime'), tableFigure('write_downtime')],
+  [msg('read downtime'), tableFigure('read_downtime')],
+  [msg('messages lost after delivery'), tableFigure('discarded')],
+  [msg('failed sends'), tableFigure('failed_sends')],
+  [msg('unread messages'), tableFigure('waiting')],
+  [msg('duplicates'), tableFigure('duplicates')],
+  [msg('messages out of order'), tableFigure('reordered')],
+  [msg('weak acks'), tableFigure('weak_acks')],
   [msg('deliveries per second'), deliveryRate],
   [msg('median latency'), medianLatency],
 ];

@@ -68,7 +68,7 @@ export function countersOf(run, t, lag, waiting) {
     out.unshift([isAllClear ? 'safe' : 'kept', run.seeds?.new_loss ? say('none lost with this seed') : say('no message lost')]);
   }
   const {downtime} = run.service(t);
-  if (downtime > 0.05) out.push(['downtime', say('write downtime %s', t >= run.end && !run.live ? run.wordDowntime('write') : lasting(downtime))]);
+  if (downtime > 0.05) out.push(['downtime', say('write downtime %s', t >= run.end && !run.live ? run.findCell('write_downtime').value : lasting(downtime))]);
   if (waiting) out.push(['waiting', say('%s sends waiting', count(waiting))]);
   if (lag) out.push(['lag', say('consumer lag %s', count(lag))]);
   return out;

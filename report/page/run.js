@@ -1,7 +1,9 @@
 // run.js: the state of one run at any time. It knows neither the page nor the clock.
-import {say, systemTitle, local, fixed} from './words.js';
+import {say, systemTitle, local} from './words.js';
 import {along} from './lines.js';
 import {Harms} from './harms.js';
+
+/** @typedef {{key: string, group?: any, title: any, value: string, shown?: boolean, grave?: boolean}} Cell */
 
 const LEADING = new Set(['leader', 'master', 'home', 'promoted', 'acting-master', 'active']);
 const COPYING = new Set(['follower', 'slave', 'mirror', 'in-sync', 'member']);
@@ -97,6 +99,8 @@ export class Run {
     this.live = live;
     /** @type {{writes: number, reads: number}} the figures of the report, in seconds */
     this.downtime = picture.downtime ?? {writes: 0, reads: 0};
+    /** @type {Cell[]} its row in the table of results */
+    this.row = picture.block?.row ?? [];
     this.since = this.start = live ? result.window[0] : 0;
     this.loadEnd = result.window[1];
     // Playback continues into the drain for as long as the timeline does, up to twice the length of the load.
@@ -152,16 +156,8 @@ export class Run {
     return verdict === 'invalid' ? say('%s: %s', this.title, say('invalid run: %s', local({en: invalid[0], zh: invalid_zh[0]}))) : '';
   }
 
-  /**
-   * Words the report's downtime of a side. As there, a plus marks one that had not ended.
-   * @param {'write' | 'read'} side
-   */
-  wordDowntime(side) {
-    const seconds = side === 'write' ? this.downtime.writes : this.downtime.reads;
-    const isOpen = this.result.picture.open_sides?.includes(side);
-    const isCoarse = !seconds || seconds >= (isOpen ? 9.95 : 100);
-    return fixed(seconds, isCoarse ? 0 : 1) + (isOpen ? '+ s' : ' s');
-  }
+  /** @type {(key: string) => Cell | undefined} Returns a figure of the table of results. */
+  findCell = key => this.row.find(c => c.key === key);
 
   /**
    * Returns the messages per second of the second before t.

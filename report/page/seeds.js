@@ -1,6 +1,7 @@
 // seeds.js: the conclusion of each run, and what other seeds change about it. The engine decides and words both, as it does for a report.
 import {say, local, sentenceOf} from './words.js';
 import {page, shown, make} from './page.js';
+import {showResults} from './results.js';
 
 /** @typedef {{scenario: string, system: string, new_loss?: boolean, lines: any[]}} SeedFindings */
 
@@ -28,7 +29,7 @@ async function askForSeeds() {
  */
 export function wordBlock({picture, objections = []}) {
   const others = objections.filter((/** @type {any} */ o) => !o.count).map((/** @type {any} */ o) => local(o.text));
-  if (!picture?.block) return others.length ? [say('the run has problems'), ...others] : [];
+  if (!picture?.block?.heading) return others.length ? [say('the run has problems'), ...others] : [];
 
   /** @type {{figure: any, what: any, cause: any}[]} */
   const lines = picture.block.lines || [];
@@ -37,8 +38,11 @@ export function wordBlock({picture, objections = []}) {
   return [local(picture.block.heading), local(picture.block.setup), ...told, ...others].filter(Boolean);
 }
 
-/** Returns the block of each run, folded to its heading. */
-export function showBlocks() {
+/**
+ * Returns the table of results, and beside it the block of each run, folded to its heading.
+ * @param {boolean} isNarrow
+ */
+export function showBlocks(isNarrow) {
   const blocks = shown().flatMap(run => {
     const [heading, ...lines] = wordBlock(run.result);
     if (!heading) return [];
@@ -46,7 +50,8 @@ export function showBlocks() {
     const items = lines.map(line => make('li', {textContent: line}));
     return [make('details', {className: 'block'}, make('summary', {textContent: say('%s: %s', run.title, heading)}), make('ul', {}, ...items))];
   });
-  return blocks.length ? [make('div', {className: 'blocks'}, ...blocks)] : [];
+  const parts = [...showResults(shown(), isNarrow), ...(blocks.length ? [make('div', {className: 'explained'}, ...blocks)] : [])];
+  return parts.length ? [make('div', {className: 'blocks'}, ...parts)] : [];
 }
 
 /**

@@ -55,7 +55,7 @@ function bandsOf(run) {
   const downtime = run.outages.filter(o => o.kind === 'write' && (o.scope === 'full' || !run.live)).map(o => {
     const to = o.to ?? run.result.ended;
     const isOnly = !run.live && Math.abs(to - o.from - run.downtime.writes) < 0.05; // a single outage is the whole downtime
-    const length = isOnly ? run.wordDowntime('write') : lasting(to - o.from);
+    const length = isOnly ? run.findCell('write_downtime').value : lasting(to - o.from);
     return {kind: 'downtime', from: o.from, to, labels: [isOnly ? say('write downtime %s', length) : say('outage %s', length), length]};
   });
   const splits = run.streams.flatMap(s => s.splitBrains).map(([from, to]) => ({kind: 'split', from, to, labels: [say('split brain')]}));

@@ -88,8 +88,8 @@ function buttonsFor({stage, summary}) {
   if (lessonNow()) return lessonWays();
   const details = make('details', {open: !narrow()}, make('summary', {textContent: say('What this run shows')}), make('p', {textContent: summary}));
   const folded = summary && narrow(); // a phone has no room for the blocks beside the brokers
-  if (folded) details.append(...showBlocks());
-  return [...(folded ? [] : showBlocks()), seedNotes(draw), ...(summary ? [details] : []), ...endingButtons()];
+  if (folded) details.append(...showBlocks(narrow()));
+  return [...(folded ? [] : showBlocks(narrow())), seedNotes(draw), ...(summary ? [details] : []), ...endingButtons()];
 }
 
 /**

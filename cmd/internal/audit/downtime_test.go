@@ -16,6 +16,7 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/gate"
 	"github.com/mqsim/mqsim/internal/auditrecord"
+	cells "github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/internal/testutil/repo"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/report"
@@ -77,13 +78,13 @@ func TestEveryCommandGivesTheSameDowntime(t *testing.T) {
 			m := failed.Results[0].Metrics
 			require.Equal(t, result.Downtime{Writes: m["write_downtime"], Reads: m["read_downtime"]}, want)
 			require.Equal(t, max(m["write_outage"], m["read_outage"]), audit.Events[1].LongestOutage)
-			writes, reads := regexp.QuoteMeta(want.Writes.Fixed(1)), regexp.QuoteMeta(want.Reads.Fixed(1))
+			writes, reads := regexp.QuoteMeta(cells.FormatSeconds(want.Writes)), regexp.QuoteMeta(cells.FormatSeconds(want.Reads))
 
 			assert.Contains(t, printInOneLine(t, audit, true), duration(want.Writes).En+" "+duration(want.Reads).En, "audit")
 
 			var table strings.Builder
 			require.NoError(t, report.WriteTable(&table, failed, report.Options{}))
-			assert.Regexp(t, `(?s)writes .*`+writes+`.s.* reads .*`+reads+`.s`, table.String(), "run")
+			assert.Regexp(t, `% +`+writes+`.s +`+reads+`.s `, table.String(), "run")
 
 			c := gate.Compare(healthy, failed, gate.Budgets(result.Int(5), nil), true)
 			c.AddAudits(&auditrecord.Report{}, &reportOf(audit).Report)

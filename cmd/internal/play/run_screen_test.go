@@ -108,8 +108,7 @@ func (b *tab) reportRow(system string) string {
 // compareWithReport changes a cluster of each broker, and finds each figure of the change in the table of mqsim run.
 func (b *tab) compareWithReport() {
 	t := b.t
-	difference := regexp.MustCompile(`: ([a-z ]+) (\d.*) → (.*)`)
-	inRow := map[string]string{"write downtime": "writes ", "read downtime": "reads "}
+	difference := regexp.MustCompile(`: ([a-z ]+) (≥?\d.*) → (.*)`)
 	for _, c := range []struct{ system, key, value, want, counter string }{
 		{"kafka", "broker.broker.session.timeout.ms", "4000", "write downtime, read downtime", "write downtime"},
 		{"rocketmq", "mode", "dledger", "write downtime, read downtime, messages lost after delivery, failed sends", "failed sends"},
@@ -128,18 +127,19 @@ func (b *tab) compareWithReport() {
 				continue
 			}
 			names = append(names, m[1])
-			require.Contains(t, before, " "+inRow[m[1]]+m[2]+" ", note)
-			require.Contains(t, after, " "+inRow[m[1]]+m[3]+" ", note)
+			require.Contains(t, before, " "+m[2]+" ", note)
+			require.Contains(t, after, " "+m[3]+" ", note)
 		}
 		require.Equal(t, c.want, strings.Join(names, ", "), c.system)
 
 		b.Do(`mqsimPlay.seek(Infinity)`)
 		require.Contains(t, b.texts(".counters span"), c.counter)
+		require.Regexp(t, "^ "+strings.ReplaceAll(regexp.QuoteMeta(b.texts("#results td")), ` \| `, ` (?:\S+ )*?`)+" ", after, "the table of results")
 		if downtime, found := strings.CutPrefix(b.texts(".c-downtime"), "write downtime "); found {
-			require.Contains(t, after, " writes "+downtime+" ")
+			require.Contains(t, after, " "+downtime+" ")
 		}
 		for _, label := range regexp.MustCompile(`write downtime ([^|]*s)`).FindAllStringSubmatch(b.texts("#track text"), -1) {
-			require.Contains(t, after, " writes "+label[1]+" ", "on the time axis")
+			require.Contains(t, after, " "+label[1]+" ", "on the time axis")
 		}
 	}
 }

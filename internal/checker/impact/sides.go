@@ -17,13 +17,6 @@ func RecordFigures(r *result.Result) {
 	p := r.Picture
 	p.Downtime = MeasureSides(r)
 
-	p.OpenSides = nil
-	for _, side := range []result.Side{result.WriteSide, result.ReadSide} {
-		if downtime := measureSide(r, side); downtime.Open && downtime.Length > 0 {
-			p.OpenSides = append(p.OpenSides, side)
-		}
-	}
-
 	p.Counts = map[result.HarmKind]int64{}
 	for _, f := range figures {
 		if f.Harm != "" && f.Measure(r) > 0 {

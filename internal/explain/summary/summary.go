@@ -89,9 +89,10 @@ func (c *composer) tellInOrder(faults, waits []timedLine) {
 	}
 }
 
-// ComposeAlone returns the explanation of a single run. Its heading claims nothing about other seeds.
+// ComposeAlone returns the explanation of a single run, with its row of the table. Its heading claims nothing about other seeds.
 func ComposeAlone(r *result.Result) *result.Block {
 	s := Compose(System{Chosen: r, Runs: []*result.Result{r}, alone: true})
+	s.Row = WordRow(r)
 	return &s.Block
 }
 
