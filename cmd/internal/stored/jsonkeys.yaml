@@ -44,6 +44,11 @@ sections:
       - exits: the servers that exited on their own
       - exits.host: the server
       - exits.at, exits.times: when it exited, and how often
+      - story: the events of the run's timeline
+      - story.fault: the name of the fault that an event begins
+      - picture: with `--picture`, what the web UI plays back
+      - picture.block: the explanation of the run
+      - picture.block.row: "the run's row in the table of results: for each column, its `key`, its `title` and the `value` with its unit"
       - unflushed_acks: the brokers that acknowledged messages while their fsync was failing
       - caveats: what the run does not simulate, such as a setting that can change the outcome
       - other_seeds, other_metrics: in a baseline, the verdicts and the metrics of the other seeds
@@ -124,28 +129,34 @@ sections:
       - runs.seed: the seed
       - runs.verdict: its verdict
       - runs.metrics: its metrics
+      - runs.phases: its throughput and median latency before, during and after the faults
       - runs.objections, runs.harms, runs.exits, runs.incidents: as in [a run](#a-run), but with only the longest periods of downtime
       - runs.failed: the expectations that it does not meet
       - runs.failed.implied: this is the `problems == 0` that the command adds for the problems which the scenario does not allow
       - runs.stuck: present if the cluster did not recover
-      - loss: the whole result of the seed that loses the most, if the scenario's own seed lacks that kind of loss
-      - others: the whole results of further seeds, each with an outcome that the scenario's own seed lacks
+      - worst: the worst of all seeds, which reports show; absent if they show the run's own seed, however the others fared
+      - loss: the whole result of the seed that loses the most, if the seed that reports show lacks that kind of loss
+      - others: "the whole results of further seeds: the worst one, and those with a problem that it lacks"
 
   - heading: "### Fixes"
     text: >-
       `advice` has the changes that helped in a rerun, with one entry for each metric that a change improves. Entries with the same `set` belong to one fix.
 
-      `rejected` has the same keys, for changes that did not help or brought a new loss.
+      `rejected` has the same keys, for changes that did not help, did not recover, or brought a new problem.
     at: result.results.advice
     keys:
       - set: the changes, as `--set` takes them
       - action: the change in words, if it is more than settings
+      - label: the main change of a migration, in a few words
       - for: the metric, which is empty in `rejected`. Here `discarded` means lost after delivery, and `skipped` means skipped or unread, without dead letters
       - before, after, worst: the metric without the fix, with the fix, and with the fix on the worst seed
       - open: "`before` is a lower bound"
       - seeds: the seeds of the reruns. `before` and `after` belong to the first, which is the run's own unless only other seeds have the problem
-      - without, with: the worst figures of those seeds, as the report's table shows them
-      - price: the throughput, if the fix lowers it
+      - without, with: the figures of the worst of those seeds, as the report's table shows them
+      - without.problems, with.problems: the kinds of [problems](formats.md#problems) that any of those seeds has
+      - price: the throughput if the fix lowers it, and the median latency before the faults if it moves that
+      - ack_replicas: how many replicas an acknowledgement needs without and with the change, if the change lowers that number
+      - rejection: in `rejected`, why the change is no fix
       - trade_off: a cost that the reruns may not show
       - note: how to apply the fix
       - plan: for a migration, its goal and the vendor's pages on it
@@ -214,8 +225,9 @@ sections:
       - notes: what was not simulated, and on what the rates were measured
       - assumed: the guesses on which the rates rest
       - figures.situation: "`healthy` or `broker-down` for a rate, the ID of an audit's failure, or `run:` and the name of a scenario"
-      - figures.metric: what was measured
-      - figures.base, figures.new: the values; absent if that side lacks the figure, and null for downtime that lasts until repair
+      - figures.metric: what was measured. For a scenario, it is a column of the table of results, such as `lost` or `kept_throughput.fault`
+      - figures.base, figures.new: the values, for a scenario those of its worst seed; absent if that side lacks the figure, and null for an audit's downtime that lasts until repair
+      - figures.base_open, figures.new_open: a scenario's outage had not ended, so that value is a lower bound
       - figures.percent: the change, as a share of `base`
       - figures.class: as in `rows`, or `unchanged`, or `moved` if the change is not judged
       - figures.limit: what limits a rate
