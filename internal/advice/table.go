@@ -87,7 +87,7 @@ func Tabulate(subject Subject, full bool) (helpful, rejected []result.Advice) {
 		t.tryCauses(causes, recommended)
 	}
 	slices.SortStableFunc(t.helpful, func(a, b row) int { return rank(a.Cure) - rank(b.Cure) })
-	if full || slices.ContainsFunc(t.figures, isGrave) {
+	if isSolved := t.tryCombined(causes); full || (slices.ContainsFunc(t.figures, isGrave) && !isSolved) {
 		t.tryTogether(recommended, causes)
 	}
 
@@ -143,6 +143,22 @@ func (t *table) tryCauses(causes []cause, recommended models.Cure) {
 
 // isGrave reports whether a figure is one that the recommended setup is for: a loss, downtime or failed sends.
 func isGrave(f impact.Figure) bool { return f.Rank <= impact.RankFailed }
+
+// tryCombined adds a row with the changes of all rows, if that ends the problems which each leaves alone. It reports whether it has.
+// The recommended setup would otherwise come first, with changes that the run does not need.
+func (t *table) tryCombined(causes []cause) bool {
+	hasNoProblem := func(r row) bool { return len(r.worst.Problems) == 0 }
+	if len(t.helpful) < 2 || slices.ContainsFunc(t.helpful, hasNoProblem) {
+		return false
+	}
+
+	combined := t.addMitigations(models.Cure{}, t.helpful, causes)
+	if len(combined.Set) == 0 {
+		return false
+	}
+	r, ok := t.rerun(combined, t.listSeeds()...)
+	return ok && hasNoProblem(r) && t.try(combined, t.figures, []row{t.unchanged})
+}
 
 // tryTogether adds the row of the recommended setup. That may prevent the loss which an unsafe change brings alone, so those
 // changes get a second chance with it.

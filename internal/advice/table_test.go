@@ -109,6 +109,12 @@ func TestTheRowsOfATable(t *testing.T) {
 			outcomes: map[string]outcome{"a=1": {lost: 60}, "b=1": {lost: 70}, "a=1 b=1": {}},
 			want:     []string{"a=1 b=1", "a=1", "b=1"},
 		},
+		"if that ends the problems, the recommended setup is not needed": {
+			own: outcome{lost: 130}, named: "a b", candidates: []models.Cure{against("a=1"), against("b=1")},
+			recommended: []models.Cure{against("r=1")},
+			outcomes:    map[string]outcome{"a=1": {lost: 60}, "b=1": {lost: 70}, "a=1 b=1": {}, "r=1 a=1 b=1": {}},
+			want:        []string{"a=1 b=1", "a=1", "b=1"},
+		},
 		"a table has three changes at most": {
 			own: outcome{lost: 90}, named: "a b c", candidates: []models.Cure{against("a=1"), against("b=1"), against("c=1")},
 			recommended: []models.Cure{against("r=1")},
