@@ -46,7 +46,11 @@ func (t *table) compareSystems() string {
 	}
 
 	parts := sliceutil.Map(texts, func(text result.Text) string {
-		return t.say("%s: %s.", t.list(sliceutil.Map(harmed[text], unbroken)), t.keep(text))
+		who := t.list(sliceutil.Map(harmed[text], unbroken))
+		if len(harmed[text]) > 1 {
+			who = t.say("%s each", who)
+		}
+		return t.say("%s: %s.", who, t.keep(text))
 	})
 	switch {
 	case lossFree == len(t.s.systems):

@@ -223,7 +223,7 @@ func checkDefaultReport(t *testing.T, original *result.File) {
 		for _, r := range f.Results {
 			if found := impact.Select(r, []*result.Result{r}); len(found) > 0 && found[0].Rank == impact.RankLoss {
 				count := i18n.Number(impact.Count(r, found[0].Harm))
-				require.Regexp(t, regexp.QuoteMeta(r.System)+`: ([^:;]*, )?`+count+` (rejected )?messages? (was|were) `, words)
+				require.Regexp(t, regexp.QuoteMeta(r.System)+`[^:]*: ([^:;]*, )?`+count+` (rejected )?messages? (was|were) `, words)
 			}
 		}
 	}
