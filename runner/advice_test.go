@@ -38,6 +38,10 @@ func requireBrief(t *testing.T, tradeOff result.Text) {
 	}
 }
 
+// Clean elections alone still skip some messages.
+const cleanElectionsWithoutLoss = "broker.allAckInSyncStateSet=true broker.enableElectUncleanMaster=false producer.requireSendOK=true " +
+	"producer.pollNameServerInterval=5000 consumer.pollNameServerInterval=5000 broker.controllerHeartBeatTimeoutMills=5000 broker.flushDiskType=SYNC_FLUSH"
+
 func TestAdviceIsThatOfAnExpert(t *testing.T) {
 	const deadLetters = ` streams[0].queue.x-dead-letter-exchange="" streams[0].queue.x-dead-letter-routing-key=dead-letters-0 ` +
 		"streams[1]={name: dead-letters, partitions: 1, consumers: [{group: dead-letters}]}"
@@ -55,7 +59,7 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 		"requeue-loop":                       "skipped: consumer.requeue=false" + deadLetters,
 		"delivery-limit":                     "skipped: queue.x-delivery-limit=5" + deadLetters,
 		"queue-length":                       "write_downtime: queue.x-max-length=100",
-		"mandatory":                          "lost: producer.mandatory=true",
+		"mandatory":                          "", // with mandatory=true the unroutable sends fail, so writes never recover
 		"poll-records":                       "peak_lag: consumer.max.poll.records=50",
 		"static-membership":                  "read_downtime: consumer.group.instance.id=member",
 		"retention":                          "lost: topic.retention.ms=40000",
@@ -63,7 +67,7 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 		"overflow":                           "lost: policy.overflow=reject-publish",
 		"spared-nodes":                       "",
 		"dead-classic-queue":                 "write_downtime: queue.x-queue-type=quorum" + fastClients,
-		"auto-ack-beside-transient-messages": "lost: producer.delivery_mode=2",
+		"auto-ack-beside-transient-messages": "lost: producer.delivery_mode=2 consumer.ack=after",
 		"master-gone-for-good":               "discarded: broker.brokerRole=SYNC_MASTER producer.requireSendOK=true",
 		"auto-delete":                        "lost: queue.auto-delete=false",
 		"small-prefetch":                     "peak_lag: consumer.prefetch=100",
@@ -76,7 +80,7 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 		"start-order":                        "write_downtime: operations[1].order=[n3] operations[2].order=[n2,n1]",
 		"policy-overflow":                    "lost: operations[0].definition.overflow=reject-publish",
 		"sync-over-wan":                      "write_availability: producer.send=async",
-		"two-causes-of-loss":                 "lost: consumer.ack=after",
+		"two-causes-of-loss":                 "lost: consumer.ack=after producer.confirms=true",
 		"prefetch-before-length":             "failed_sends: consumer.prefetch=100",
 		"same-subscription":                  `skipped: streams[0].consumers[0].subExpression="blue || red" streams[0].consumers[1].subExpression="blue || red"`,
 		"group-per-topic":                    "skipped: streams[1].consumers[0].group=app-u",
@@ -93,7 +97,7 @@ func TestAdviceIsThatOfAnExpert(t *testing.T) {
 		"queue-version":                      "lost: queue.x-queue-version=1",
 		"prefetch-on-slow-disks":             "lost: consumer.prefetch=100",
 		"one-cause-of-two":                   "lost: producer.mandatory=true",
-		"unclean-master":                     "skipped: broker.enableElectUncleanMaster=false",
+		"unclean-master":                     "skipped: " + cleanElectionsWithoutLoss,
 		"metadata-age":                       "write_downtime: consumer.metadata.max.age.ms=5000 producer.metadata.max.age.ms=5000",
 		"eviction-after-outage":              "skipped: consumer.max.poll.records=50",
 		"acks-before-idempotence":            "lost: producer.acks=all",
