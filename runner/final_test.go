@@ -58,9 +58,9 @@ func TestTheExplanationTellsAFailedFinalSend(t *testing.T) {
 	for _, r := range runText(t, text) {
 		block := summary.ComposeAlone(r)
 		assert.Contains(t, block.Heading.En, "writes did not recover")
-		require.Len(t, block.Lines, 1)
-		assert.Equal(t, "at the end", block.Lines[0].Figure.En)
-		assert.Contains(t, block.Lines[0].Cause.En, "down")
+		require.Len(t, block.Lines, 2, "the fault, and the failed send")
+		assert.Equal(t, "at the end", block.Lines[1].Figure.En)
+		assert.Contains(t, block.Lines[1].Cause.En, "down")
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
 	"github.com/mqsim/mqsim/result"
 	"github.com/mqsim/mqsim/scenarios"
@@ -61,7 +62,8 @@ func TestALossOnOtherSeedsGetsItsCauseAndFix(t *testing.T) {
 	require.NotNil(t, loss)
 	for _, other := range own.WithOtherSeeds()[1:] {
 		require.LessOrEqual(t, other.Missing(), loss.Missing())
-		require.Equal(t, other.Missing() > 0, len(other.Expectations) == 1, "seed %d", other.Seed)
+		fails := slices.ContainsFunc(other.Expectations, func(e result.Expectation) bool { return !e.Pass })
+		require.Equal(t, other.Missing() > 0, fails, "seed %d", other.Seed)
 	}
 	require.NotEmpty(t, loss.Harms[0].Reasons)
 	require.Equal(t, result.Fail, loss.Verdict)
@@ -73,6 +75,25 @@ func TestALossOnOtherSeedsGetsItsCauseAndFix(t *testing.T) {
 	for _, r := range run(t, Options{Scenarios: sc, Seeds: a.Seeds, Plain: true}).Results {
 		require.LessOrEqual(t, r.Metrics["lost"], a.Worst, "seed %d", r.Seed)
 	}
+}
+
+func TestTheWorstSeedIsShownWithItsCauses(t *testing.T) {
+	sc := inline(t, lossByChance)
+	opt := Options{Scenarios: sc, Seeds: []uint64{luckySeed(t, sc)}, OtherSeeds: AffordableSeeds}
+	named := run(t, opt).Results[0]
+	require.Same(t, named, named.Shown())
+
+	opt.ShowWorst = true
+	own := run(t, opt).Results[0]
+	shown := own.Shown()
+	require.Same(t, impact.FindWorstRun(own.WithOtherSeeds()), shown)
+	require.NotEqual(t, own.Seed, shown.Seed)
+	require.NotEmpty(t, shown.Harms[0].Reasons)
+	require.Len(t, own.Spread.Explained(), 1, "no other seed has a problem that it lacks")
+
+	alone := run(t, Options{Scenarios: sc, Seeds: []uint64{shown.Seed}}).Results[0]
+	require.Equal(t, alone.TraceHash, shown.TraceHash)
+	require.Equal(t, alone.Story, shown.Story)
 }
 
 func TestOtherSeedsHaveTheFiguresOfTheirOwnRuns(t *testing.T) {
