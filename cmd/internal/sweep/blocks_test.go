@@ -23,15 +23,16 @@ import (
 // This file has three further properties of every report, about its waits, its losses and its fix. They read the Markdown, which does not wrap.
 
 var (
-	printedPeriod = regexp.MustCompile(`(?m)(?:^- |; also at )(?:from ([\d.]+)|(?:([\d.]+)–|up to )([\d.]+)) s`)
-	printedHarm   = regexp.MustCompile(`(?m)^- [^:]*: [\d,]+ (?:(?:rejected )?messages? (?:was|were)|sends? failed).*$`)
-	printedLength = regexp.MustCompile(`(?:more waits? took|more times, for) ([\d.]+) s`)
-	printedReruns = regexp.MustCompile(`(?m)^(\| what if.*)\n.*\n\| nothing changes.*\n(.*)$`) // the titles, and the first change
+	printedWait = regexp.MustCompile(`(?m)^- ([^:]*): (?:(?:Writes|Reads|Writes and reads) are (?:down|slow)|Consumers lag|Some sends fail)` +
+		`.*?(?:happens again at (.*))?$`) // its period, and the later ones
+	printedPeriod = regexp.MustCompile(`(?:from ([\d.]+)|(?:([\d.]+)–|up to )([\d.]+)) s`)
+	printedLength = regexp.MustCompile(`(?:more outages took|more times, for) ([\d.]+) s`)
+	printedReruns = regexp.MustCompile(`(?m)^(\| what if.*)\n.*\n\| \S+ as it is.*\n(.*)$`) // the titles, and the first change
 	printedLoss   = regexp.MustCompile(`(?m)^- (.*)[\d,]+ (?:rejected )?messages? (?:was|were) ` +
 		`(lost after delivery|lost|dropped|skipped|corrupted|delivered)( \(|: )`)
-	lossInHeading = regexp.MustCompile(`(?m)^\*\*[^*]+\*\*: .*\d messages? (was|were) (lost|dropped|skipped|corrupted)`)
-	triedChange   = regexp.MustCompile(`--what-if (?:'([^']+)'|(\S+))`)
-	printedTime   = regexp.MustCompile(`([\d.]+) s`)
+	lossInAnswer = regexp.MustCompile(`(?m)^\*\*[^*]*\d messages? (was|were) (lost|dropped|skipped|corrupted)`)
+	triedChange  = regexp.MustCompile(`--what-if (?:'([^']+)'|(\S+))`)
+	printedTime  = regexp.MustCompile(`([\d.]+) s`)
 )
 
 func parseSeconds(text string) time.Duration {
@@ -55,16 +56,18 @@ func TestUncoveredScenariosAreChecked(t *testing.T) {
 	require.NoError(t, uncovered.Validate(names))
 }
 
-// checkCovered: the printed waits cover 80 % of the time in which messages were late or failed, or the block says how much more there is.
+// checkCovered: the printed waits cover 80 % of the time in which the shown run had late or failed messages, or the block says how much more there is.
 func checkCovered(t *testing.T, runs []observation, file *result.File) {
 	text, _, _ := strings.Cut(renderReport(t, file, "markdown", "en"), "<details")
-	o := runs[0]
+	o := runs[slices.IndexFunc(runs, func(o observation) bool { return o.Seed == file.Results[0].Shown().Seed })]
 
 	// A time is rounded to a second, and a wait may begin before it is late.
 	slack := time.Second + duration(o.Ledger.SLO)
 	var printed []wait
-	for _, m := range printedPeriod.FindAllStringSubmatch(printedHarm.ReplaceAllString(text, ""), -1) {
-		printed = append(printed, wait{from: parseSeconds(m[1]+m[2]) - slack, to: parseSeconds(cmp.Or(m[3], o.Ended.Fixed(1))) + slack})
+	for _, line := range printedWait.FindAllStringSubmatch(text, -1) {
+		for _, m := range printedPeriod.FindAllStringSubmatch(line[1]+" "+line[2], -1) {
+			printed = append(printed, wait{from: parseSeconds(m[1]+m[2]) - slack, to: parseSeconds(cmp.Or(m[3], o.Ended.Fixed(1))) + slack})
+		}
 	}
 
 	disrupted := o.listDisrupted()
@@ -159,7 +162,8 @@ func measureUnion(periods []wait) (total time.Duration) {
 func checkFix(t *testing.T, sc *scenarios.Scenario, system string, seeds int) {
 	opt := runner.Options{Scenarios: []*scenarios.Scenario{sc}, Systems: []string{system}, Random: true}
 	advised := opt
-	advised.OtherSeeds, advised.Advice, advised.AdviseOn = seeds-1, runner.SomeAdvice, report.Explained
+	advised.OtherSeeds, advised.ShowWorst = seeds-1, true
+	advised.Advice, advised.AdviseOn = runner.SomeAdvice, report.Explained
 	file, err := runner.Run(t.Context(), advised)
 	require.NoError(t, err)
 
@@ -187,7 +191,7 @@ func checkFix(t *testing.T, sc *scenarios.Scenario, system string, seeds int) {
 
 	for i := range seeds {
 		o := observe(t, opt, sc.Seed+uint64(i))
-		for name, side := range map[string]*traffic{"writes": &o.history.writes, "reads": &o.history.reads} {
+		for name, side := range map[string]*traffic{"write": &o.history.writes, "read": &o.history.reads} {
 			stall, on, limit := side.longestStall(duration(o.Window[0]), duration(o.Window[1]-o.Ledger.SLO)) // a later one is not yet an outage
 			waiting := slices.DeleteFunc(slices.Clone(side.waits[on]), func(w wait) bool { return w.from < stall.from || w.from > stall.to })
 			isOutage := len(waiting) >= tenMessages && !stall.unconfirmed
@@ -202,7 +206,7 @@ func checkFix(t *testing.T, sc *scenarios.Scenario, system string, seeds int) {
 // checkLosses: the line of each loss says which messages it has, and a table of reruns has a column for it.
 func checkLosses(t *testing.T, blocks string) {
 	losses := printedLoss.FindAllStringSubmatchIndex(blocks, -1)
-	require.False(t, len(losses) == 0 && lossInHeading.MatchString(blocks), "a loss has no line in\n%s", blocks)
+	require.False(t, len(losses) == 0 && lossInAnswer.MatchString(blocks), "a loss has no line in\n%s", blocks)
 
 	for _, at := range losses {
 		before, outcome := blocks[at[2]:at[3]], blocks[at[4]:at[5]]
@@ -219,9 +223,9 @@ func checkLosses(t *testing.T, blocks string) {
 
 // readRemaining returns the longest time that a row of the table of reruns leaves for a side.
 func readRemaining(titles, row, side string) (longest time.Duration) {
-	column := slices.IndexFunc(strings.Split(titles, "|"), func(title string) bool { return strings.TrimSpace(title) == side })
+	column := slices.IndexFunc(strings.Split(titles, "|"), func(title string) bool { return strings.TrimSpace(title) == "downtime<br>"+side })
 	cell := strings.Split(strings.ReplaceAll(row, `\|`, ""), "|")[column]
-	if strings.Contains(cell, "until end") || strings.Contains(cell, "+") {
+	if strings.Contains(cell, "≥") {
 		return time.Hour
 	}
 

@@ -125,7 +125,7 @@ func checkProperties(t *testing.T, sc *scenarios.Scenario, seeds int) {
 			runs = append(runs, observe(t, opt, sc.Seed+uint64(i)))
 		}
 
-		opt.OtherSeeds = seeds - 1
+		opt.OtherSeeds, opt.ShowWorst = seeds-1, true
 		file, err := runner.Run(t.Context(), opt)
 		require.NoError(t, err)
 		file.Results[0].Expectations = []result.Expectation{{Check: "attempted > 0", Pass: true, Line: 1}} // for the badge of HTML
@@ -303,7 +303,7 @@ func checkComplete(t *testing.T, runs []observation, file *result.File) {
 	causes := map[string][]result.Reason{}
 	var all []result.Reason
 	for _, o := range runs {
-		o.addCauses(causes, runs, o.Seed == file.Results[0].Seed)
+		o.addCauses(causes, runs, o.Seed == file.Results[0].Shown().Seed)
 		all = append(all, o.collectReasons(func(result.Incident) bool { return true }, func(result.Harm) bool { return true })...)
 	}
 
