@@ -50,22 +50,24 @@ func (l *lag) origin() blocker.Cause {
 
 // growth counts each message since the onset of the backlog once. start is when the first consumer started.
 func (l *lag) growth(start sim.Time) (g growth) {
+	var both int
 	onset := l.onset(l.lanes, l.from)
 	for _, k := range l.lanes {
 		f := l.flows[k]
 		down := slices.DeleteFunc(l.downtime(k), func(x span) bool { return x.From > l.from }) // these did not start the backlog
 		for _, a := range f.arriving(onset, l.to) {
-			// A message that was due during downtime would have waited for its end, even if its send had not been held up.
-			stalled := slices.ContainsFunc(down, func(x span) bool { return x.From <= a.at && a.due <= x.To })
+			stalled, heldUp := isWithin(down, a.at) || isWithin(down, a.due), a.at-a.due > l.ev.SLO
 			var counter *int
 			switch {
 			case a.initial:
 				counter = &g.initial
 			case a.at < start:
 				counter = &g.early
+			case stalled && heldUp:
+				counter = &both
 			case stalled:
 				counter = &g.down
-			case a.at-a.due > l.ev.SLO:
+			case heldUp:
 				counter = &g.heldUp
 			default:
 				g.steady = append(g.steady, step{a.at, 1})
@@ -79,7 +81,18 @@ func (l *lag) growth(start sim.Time) (g growth) {
 			g.steady = append(g.steady, step{t, -1})
 		}
 	}
+
+	// A message that was both held up and due during downtime would have waited for either. The other messages decide between the two.
+	if g.down > g.heldUp {
+		g.down += both
+	} else {
+		g.heldUp += both
+	}
 	return g
+}
+
+func isWithin(spans []span, t sim.Time) bool {
+	return slices.ContainsFunc(spans, func(x span) bool { return x.From <= t && t <= x.To })
 }
 
 // downtime returns the read downtime of a lane that was over before the end of the lag.
