@@ -126,12 +126,12 @@ func (p *period) word(r *result.Result) (line result.BlockLine) {
 	}
 
 	line.What = i18n.Chain(brackets, p.label.Text(), p.wordWhom(r))
-	line.Cause = addSentence(addSentence(p.wordCauses(), joint), p.wordRepeats())
+	line.Cause = addSentence(addSentence(p.wordCauses(r), joint), p.wordRepeats())
 	return line
 }
 
 // wordCauses tells the causes in order of time, each with the part of an outage in which it held. Those of slow service hold together.
-func (p *period) wordCauses() (text result.Text) {
+func (p *period) wordCauses(r *result.Result) (text result.Text) {
 	if len(p.causes) == 0 && len(p.incidents) > 0 {
 		return wordCause(new(p.incidents[0].MainReason()), text)
 	}
@@ -141,7 +141,7 @@ func (p *period) wordCauses() (text result.Text) {
 		why := &p.causes[i]
 		cause := wordCause(why, result.Text{})
 		if isOutage {
-			cause = i18n.Chain(comma, p.wordPart(why), cause)
+			cause = i18n.Chain(comma, p.wordPart(why), p.wordScope(r, why), cause)
 		}
 		text = addSentence(text, cause)
 	}

@@ -142,17 +142,51 @@ func (p *period) chooseCauses(idle []result.Reason) {
 
 	main := timeline.ListMainWaits(mergeConcurrent(reasons))
 	p.causes = sliceutil.Filter(main, func(why result.Reason) bool {
-		return !slices.ContainsFunc(main, func(other result.Reason) bool { return overshadows(other, why) })
+		return !slices.ContainsFunc(main, func(other result.Reason) bool { return p.overshadows(other, why) || p.includes(other, why) })
 	})
 	p.hasIdleReads = slices.ContainsFunc(p.causes, func(why result.Reason) bool { return why.Blocker == "" })
 }
 
-// overshadows reports whether a reason leaves another nothing to add. The other may be a mere retry, or only pass it on to further clients.
-func overshadows(why, other result.Reason) bool {
+// overshadows reports whether a reason leaves another nothing to add. The other may be a mere retry, or only pass it on within its partitions.
+func (p *period) overshadows(why, other result.Reason) bool {
 	isRetry := other.To-other.From < briefBreak && why.To-why.From >= briefBreak
 	isConcurrent := why.From < other.To && other.From < why.To
 	passesOn := why.Rule != "" && other.Rule != why.Rule && sliceutil.ContainsAll(strings.Fields(other.Because), strings.Fields(why.Rule+" "+why.Because))
-	return isRetry || (isConcurrent && passesOn)
+	return isRetry || (isConcurrent && passesOn && sliceutil.ContainsAll(p.listPartitionsOf(&why), p.listPartitionsOf(&other)))
+}
+
+// includes reports whether a reason says what another does, for the same time and for further hosts. The reasons of slow
+// service hold throughout.
+func (p *period) includes(why, other result.Reason) bool {
+	hosts, fewer := strings.Fields(why.Hosts), strings.Fields(other.Hosts)
+	isAlike := why.Rule == other.Rule && sliceutil.ContainsAll(strings.Fields(why.Because), strings.Fields(other.Because))
+	isAsLong := slices.ContainsFunc(p.incidents, isSlow) || (why.From <= other.From+briefBreak && why.To >= other.To-briefBreak)
+	return isAlike && isAsLong && len(hosts) > len(fewer) && sliceutil.ContainsAll(hosts, fewer)
+}
+
+// listAffectedBy returns the incidents that have a cause, each with only those partitions that have it.
+func (p *period) listAffectedBy(why *result.Reason) (parts []*result.Incident) {
+	for _, in := range p.incidents {
+		places := in.ByPartition
+		if len(places) == 0 {
+			places = []result.PartitionReasons{{Partitions: in.Partitions, Reasons: in.Reasons}}
+		}
+		for _, place := range places {
+			if slices.ContainsFunc(place.Reasons, func(own result.Reason) bool { return own.Text == why.Text }) {
+				part := *in
+				part.Partitions = place.Partitions
+				parts = append(parts, &part)
+			}
+		}
+	}
+	return parts
+}
+
+func (p *period) listPartitionsOf(why *result.Reason) (partitions []string) {
+	for _, in := range p.listAffectedBy(why) {
+		partitions = append(partitions, in.Partitions...)
+	}
+	return partitions
 }
 
 // listReasonsOf returns the reasons of an incident on all of its partitions.

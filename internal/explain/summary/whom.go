@@ -18,14 +18,59 @@ func (p *period) wordWhom(r *result.Result) (text result.Text) {
 	if p.share > 0 && !impact.Exceeds(result.Int(100), p.share) {
 		return text
 	}
-	if len(p.incidents) > 0 && !p.hasIdleReads {
+	if len(p.incidents) > 0 && !p.hasIdleReads && !p.isWiderThanIncidents() {
 		text = wordAffected(r, p.incidents)
-		if longest := wordAffected(r, p.incidents[:1]); text.IsZero() && !longest.IsZero() && p.incidents[0].Length() >= mostOf(p.length()) {
-			text = i18n.Textf("mostly %s", longest)
+		if text.IsZero() {
+			text = p.wordMostly(r)
 		}
 	}
 	if text.IsZero() && p.share > 0 {
 		return i18n.Textf("for %s of the load", FormatPercent(p.share)+"%")
+	}
+	return text
+}
+
+// isWiderThanIncidents reports whether an outage hit far more of the load than the partitions of its incidents suggest. Reads are also down
+// on partitions to which nothing is written, and no incident has those.
+func (p *period) isWiderThanIncidents() bool {
+	var partitions []string
+	for _, in := range p.incidents {
+		partitions = sliceutil.AppendNew(partitions, in.Partitions...)
+	}
+	of := p.incidents[0].PartitionsOf
+	return p.label == LabelReadsDown && of > 0 && p.share > 2*result.Percent(int64(len(partitions)), int64(of))
+}
+
+// wordMostly names those whom the longest incident concerned, if they were the only ones for over half of the period.
+func (p *period) wordMostly(r *result.Result) (text result.Text) {
+	longest := wordAffected(r, p.incidents[:1])
+	wider := sliceutil.Filter(p.incidents, func(in *result.Incident) bool {
+		return wordAffected(r, []*result.Incident{p.incidents[0], in}) != longest
+	})
+	alone := impact.ListPeriods(p.incidents[0]).Join(0).Without(impact.ListPeriods(wider...))
+	if longest.IsZero() || p.incidents[0].Length() < mostOf(p.length()) || alone.Total() <= p.length()/2 {
+		return text
+	}
+	return i18n.Textf("mostly %s", longest)
+}
+
+// wordScope names those whom a cause concerned. It is zero unless another cause held for others at the same time.
+func (p *period) wordScope(r *result.Result, why *result.Reason) (text result.Text) {
+	own := p.wordAffectedBy(r, why)
+	holdsForOthers := func(other result.Reason) bool {
+		isConcurrent := min(why.To, other.To)-max(why.From, other.From) > briefBreak
+		return isConcurrent && p.wordAffectedBy(r, &other) != own
+	}
+	if slices.ContainsFunc(p.causes, holdsForOthers) {
+		return own
+	}
+	return text
+}
+
+// wordAffectedBy names the clients and partitions that waited for a cause, unless they are all.
+func (p *period) wordAffectedBy(r *result.Result, why *result.Reason) (text result.Text) {
+	if parts := p.listAffectedBy(why); len(parts) > 0 { // there are none if consumers had nothing to read
+		return wordAffected(r, parts)
 	}
 	return text
 }
