@@ -14,6 +14,8 @@ import (
 type axis struct {
 	end   result.Number
 	cells int
+	// room is the length of a line, into which the name of a mark may go on.
+	room int
 	// fullRate and fullLag are what a full cell stands for. The former is the highest rate at which messages were due, so that the
 	// burst after an outage does not flatten the rest.
 	fullRate, fullLag int64
@@ -24,7 +26,8 @@ const rateScale = 1000
 
 // newAxis returns the axis of some runs that have series, with about as many cells as there is room for.
 func newAxis(runs []*result.Result, room int) axis {
-	a := axis{cells: max(minStrip, min(room, maxStrip)), fullRate: 1, fullLag: 1}
+	room = max(minStrip, min(room, maxStrip))
+	a := axis{cells: room, room: room, fullRate: 1, fullLag: 1}
 	for _, r := range runs {
 		a.end = max(a.end, r.Window[1])
 		if r.Ledger != nil {
@@ -126,10 +129,10 @@ func (a axis) drawMarks(st style, r *result.Result) []string {
 	var lines [][]rune
 	for _, m := range a.listMarks(r) {
 		at, text := a.wordMark(st, m)
-		isFree := func(line []rune) bool { return strings.TrimSpace(string(line[at:min(a.cells, at+len(text))])) == "" }
+		isFree := func(line []rune) bool { return strings.TrimSpace(string(line[at:min(a.room, at+len(text))])) == "" }
 		i := slices.IndexFunc(lines, isFree)
 		if i < 0 && len(lines) < maxMarkLines {
-			i, lines = len(lines), append(lines, slices.Repeat([]rune{' '}, a.cells))
+			i, lines = len(lines), append(lines, slices.Repeat([]rune{' '}, a.room))
 		}
 		if i >= 0 {
 			copy(lines[i][at:], text)
@@ -177,7 +180,7 @@ func (a axis) wordMark(st style, m mark) (at int, text []rune) {
 	if inner >= 0 {
 		bar = st.span[0] + strings.Repeat(st.span[1], inner) + st.span[2]
 	}
-	if before := m.first - len(m.name); m.last+len(m.name) >= a.cells && before >= 0 {
+	if before := m.first - len(m.name); m.last+len(m.name) >= a.room && before >= 0 {
 		return before, []rune(m.name + bar)
 	}
 	return m.first, []rune(bar + m.name)

@@ -108,8 +108,10 @@ type stat struct {
 // stat collects one metric of the valid runs.
 func (y *system) stat(name string) stat { return y.over(metricOf(name)) }
 
-// over collects a figure of the valid runs, without their other seeds.
-func (y *system) over(figure figureOf) stat { return collect(y.valid(), figure) }
+// over collects a figure of the valid runs. Of a run and its other seeds it takes the shown one, so that all tables agree.
+func (y *system) over(figure figureOf) stat {
+	return collect(sliceutil.Map(y.valid(), (*result.Result).Shown), figure)
+}
 
 // collect takes a figure from those runs that have it.
 func collect(runs []*result.Result, figure figureOf) stat {

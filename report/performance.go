@@ -1,6 +1,7 @@
 package report
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/mqsim/mqsim/result"
@@ -35,8 +36,15 @@ func (t *table) pairCell(a, b stat, format func(result.Number) string) cell {
 	return cell{text: pair(a.median, b.median) + spread(lo, hi, lo+t.st.dash+"\n"+hi)}
 }
 
-// performance prints the second table.
+// performance prints the second table, in two parts if it would otherwise break the names of the systems.
 func (t *table) performance() {
-	t.line()
-	t.table(t.beside(t.performanceMeasures()), "", t.width)
+	all := t.performanceMeasures()
+	parts := [][]measure{all}
+	if t.beside(all).Width() > t.width {
+		parts = [][]measure{all[:3], slices.Concat(all[:1], all[3:])}
+	}
+	for _, part := range parts {
+		t.line()
+		t.table(t.beside(part), "", t.width)
+	}
 }

@@ -21,8 +21,8 @@ type rerunRow struct {
 	figures  summary.Row
 	// below has what a reader must know before making the change.
 	below []string
-	// seeds counts those of the figures, or is 0 if an early release has not recorded them.
-	seeds int
+	// seeds are those of the figures. Early releases did not record them.
+	seeds []uint64
 }
 
 // advisedRun returns the result that has the reruns of a system, or nil. That of a run with other seeds has them for all.
@@ -65,12 +65,13 @@ func (t *table) listRerunRows() (rows []rerunRow) {
 			return summary.ReadRerun(r, figures)
 		}
 		asItIs := rerunRow{label: t.say(labelAsItIs, unbroken(y.name)), figures: read(list[0], list[0].Without)}
-		if hasWorstSeeds(list[0]) {
-			asItIs.seeds = len(y.everySeed)
-		}
 		rows = append(rows, asItIs)
 		for i, a := range list {
-			rows = append(rows, rerunRow{label: t.labelChange(r, a), isChange: true, figures: read(a, a.With), below: t.wordConditions(r, a, list[:i])})
+			row := rerunRow{label: t.labelChange(r, a), isChange: true, figures: read(a, a.With), below: t.wordConditions(r, a, list[:i])}
+			if hasWorstSeeds(a) {
+				row.seeds = sliceutil.Without(a.Seeds, a.LightSeeds)
+			}
+			rows = append(rows, row)
 		}
 	}
 	return rows
@@ -83,10 +84,7 @@ func hasWorstSeeds(a result.Advice) bool {
 
 // measureReruns returns the columns of the table.
 func (t *table) measureReruns(rows []rerunRow) []measure {
-	labels := measure{column: column{Title: t.say(labelWhatIf)}}
-	if seeds := slices.MaxFunc(rows, func(a, b rerunRow) int { return a.seeds - b.seeds }).seeds; seeds > 1 {
-		labels.Title = t.say(brackets, labelWhatIf, t.say("worst of %d seeds", seeds))
-	}
+	labels := measure{column: column{Title: t.titleReruns(rows)}}
 	for _, row := range rows {
 		label := cell{text: row.label}
 		if !row.isChange {
@@ -102,6 +100,18 @@ func (t *table) measureReruns(rows []rerunRow) []measure {
 		}
 	}
 	return all
+}
+
+// titleReruns names the seeds of the rows. Earlier releases reran fewer seeds than a report has, and not always the shown one.
+func (t *table) titleReruns(rows []rerunRow) string {
+	seeds := slices.MaxFunc(rows, func(a, b rerunRow) int { return len(a.seeds) - len(b.seeds) }).seeds
+	switch {
+	case len(seeds) > 1:
+		return t.say(brackets, labelWhatIf, t.say("worst of %d seeds", len(seeds)))
+	case len(seeds) == 1 && !slices.Equal(seeds, t.s.seeds):
+		return t.say(brackets, labelWhatIf, t.say(labelSeed, seeds[0]))
+	}
+	return t.say(labelWhatIf)
 }
 
 // showsInReruns reports whether the table has a column: the service, each loss that a row has, the failed sends, and any other count

@@ -63,9 +63,7 @@ func (t *table) wordConditions(r *result.Result, a result.Advice, above []result
 		parts = append(parts, t.in(i18n.Pluralf(after, "It is less safe: it can acknowledge a message that only %d replica has, instead of %d.",
 			"It is less safe: it can acknowledge a message that only %d replicas have, instead of %d.", after, before)))
 	}
-	if cost := t.wordCost(a, above); cost != "" {
-		parts = append(parts, t.say("%s: %s.", labelCost, cost))
-	}
+	parts = append(parts, t.wordCost(a, above))
 
 	lines := []string{t.join(sentences, parts...)}
 	if t.o.Verbose {
@@ -88,23 +86,27 @@ func (t *table) wordRejection(a result.Advice) string {
 	return t.say("Not recommended: %s.", cmp.Or(reason, t.say("it does not clearly help")))
 }
 
-// wordCost has what the reruns have measured, and then the trade-offs that they need not show.
+// wordCost is a sentence with what the reruns have measured, and then the trade-offs that they need not show.
 func (t *table) wordCost(a result.Advice, above []result.Advice) string {
 	var costs []string
 	if a.Plan != nil {
 		costs = append(costs, t.say("a migration"))
 	}
 	for _, c := range a.Price {
-		if name, ok := priceNames[c.Metric]; ok {
+		isGain := c.Better*c.After.Cmp(c.Before) > 0
+		if name, ok := priceNames[c.Metric]; ok && !isGain {
 			costs = append(costs, t.say(name)+" "+unbroken(valueText(c.Metric, c.Before)+t.st.arrow+valueText(c.Metric, c.After)))
 		}
 	}
 
-	cost := t.join(semicolon, append(costs, t.selectTradeOffs(a, above)...)...)
+	var note string
 	if !a.Note.IsZero() && a.Plan == nil && !t.o.Verbose { // a migration has the table's caveat
-		return t.join(brackets, cost, t.say("-v has a note"))
+		note = t.say("-v has a note")
 	}
-	return cost
+	if cost := t.join(semicolon, append(costs, t.selectTradeOffs(a, above)...)...); cost != "" {
+		return t.say("%s: %s.", labelCost, t.join(brackets, cost, note))
+	}
+	return t.wordSentence(i18n.Raw(note))
 }
 
 var priceNames = map[string]i18n.Msg{"throughput": summary.GroupThroughput, "p50": labelMedianLatency}
