@@ -97,20 +97,32 @@ func TestSecondSeedHasToAgree(t *testing.T) {
 	}
 }
 
-func TestVetoOnlySkipsRerunsThatCannotRefute(t *testing.T) {
-	for vetoOnly, want := range map[bool][]string{true: {"delay"}, false: {"delay", "kill"}} {
-		var ran []string
-		factors := []Factor{fault("kill", nil), fault("delay", nil)}
-		for i, x := range factors {
-			factors[i].Without = func() *result.Result {
+func TestVetoOnlySkipsRerunsThatCannotRefuteOrShowJointFaults(t *testing.T) {
+	setting := Factor{Condition: result.Condition{Kind: result.ConditionSetting, Name: "acks"}}
+	for name, c := range map[string]struct {
+		vetoOnly   bool
+		factors    []Factor
+		ran, needs []string
+	}{
+		"all reruns": {false, []Factor{fault("kill", nil), setting}, []string{"kill", "acks"}, []string{"kill", "acks"}},
+		"one fault":  {true, []Factor{fault("delay", nil), setting}, []string{"delay"}, nil},
+		"two faults": {true, []Factor{fault("kill", nil), fault("delay", nil), setting}, []string{"delay", "kill"}, []string{"kill", "delay"}},
+	} {
+		var ran, needs []string
+		for i, x := range c.factors {
+			c.factors[i].Without = func() *result.Result {
 				ran = append(ran, x.Name)
 				return runWith()
 			}
 		}
+
 		r := runWith(down(result.ReadSide, 10, 40, blocker.SlowNetwork))
-		Check(Subject{Result: r, Factors: factors, Vary: noTimers, VetoOnly: vetoOnly})
-		require.Equal(t, want, ran)
-		require.Equal(t, vetoOnly, r.Incidents[0].Needs == nil)
+		Check(Subject{Result: r, Factors: c.factors, Vary: noTimers, VetoOnly: c.vetoOnly})
+		for _, condition := range r.Incidents[0].Needs {
+			needs = append(needs, condition.Name)
+		}
+		require.Equal(t, c.ran, ran, name)
+		require.ElementsMatch(t, c.needs, needs, name)
 	}
 }
 

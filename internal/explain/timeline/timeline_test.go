@@ -70,14 +70,15 @@ func firstScreen(t *testing.T, run *runview.Run, r *result.Result) (lines []stri
 }
 
 func TestSystemNamesVersionModeAndDecidingSettings(t *testing.T) {
+	const assumed = ", confirms and persistent messages (mqsim's default)"
 	for system, want := range map[string]string{
 		`kafka: {version: "3.9.1", coordination: zookeeper, producer: {acks: 1}, broker: {zookeeper.session.timeout.ms: 6000}}`: "Kafka 3.9.1 " +
 			"with ZooKeeper, 3 brokers, replication factor 3 (mqsim's default; Kafka's is 1), acks=1, min.insync.replicas=1, zookeeper.session.timeout.ms=6000",
 		`rocketmq: {version: "4.9.8", broker: {flushDiskType: SYNC_FLUSH}}`: "RocketMQ 4.9.8, 1 master + 1 slave, ASYNC_MASTER, SYNC_FLUSH",
 		`rocketmq: {version: "5.3.3", mode: dledger, brokerGroups: 2}`:      "RocketMQ 5.3.3 with DLedger, 2 broker groups of 1 master + 2 slaves, ASYNC_FLUSH",
-		`rabbitmq: {version: "3.10.25", policy: {ha-mode: all}}`:            "RabbitMQ 3.10.25, 3 nodes, classic queue mirrored on 3 nodes",
-		`rabbitmq: {version: "3.7.28", policy: {ha-mode: all}}`:             "RabbitMQ 3.7.28, 3 nodes, classic queue mirrored on 3 nodes",
-		`rabbitmq: {version: "4.2.9", queue: {x-queue-type: quorum}}`:       "RabbitMQ 4.2.9, 3 nodes, quorum queue with 3 replicas",
+		`rabbitmq: {version: "3.10.25", policy: {ha-mode: all}}`:            "RabbitMQ 3.10.25, 3 nodes, classic queue mirrored on 3 nodes" + assumed,
+		`rabbitmq: {version: "3.7.28", policy: {ha-mode: all}}`:             "RabbitMQ 3.7.28, 3 nodes, classic queue mirrored on 3 nodes" + assumed,
+		`rabbitmq: {version: "4.2.9", queue: {x-queue-type: quorum}}`:       "RabbitMQ 4.2.9, 3 nodes, quorum queue with 3 replicas" + assumed,
 	} {
 		setup, _ := describeSystem(view(t, system))
 		require.Equal(t, want, setup.En)
@@ -97,6 +98,9 @@ func TestSetupMarksWhatItsSettingsDoNotSay(t *testing.T) {
 		`rocketmq: {version: "5.3", mode: dledger, broker: {brokerRole: SYNC_MASTER}}`: "SYNC_MASTER (no effect in this mode)",
 		`rocketmq: {version: "5.3", broker: {inSyncReplicas: 2}}`:                      "inSyncReplicas=2 (no effect with ASYNC_MASTER)",
 		`rocketmq: {version: "4.9", slaves: 0, broker: {brokerRole: SYNC_MASTER}}`:     "SYNC_MASTER (there is no slave)",
+
+		`rocketmq: {version: "5.3", consumer: {process: 5ms}}`:   "consumeThreadMin=1 (mqsim's default; RocketMQ's is 20)",
+		`rabbitmq: {version: "4.2", producer: {confirms: true}}`: "nodes, persistent messages (mqsim's default)",
 	} {
 		setup, _ := describeSystem(view(t, system))
 		require.Contains(t, setup.En, want)

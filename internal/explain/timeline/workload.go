@@ -21,7 +21,8 @@ func (s *system) workload() (modes, load []i18n.Text) {
 	for _, stream := range s.run.Streams {
 		consumers = append(consumers, stream.Consumers...)
 	}
-	return slices.Concat(s.ordering(), s.modes(consumers), s.assumedThreads(consumers), s.assumedPublishing()), slices.Concat(s.layout(), s.processing(consumers), s.failuresAndStarts(consumers))
+	assumed := slices.Concat(s.assumedThreads(consumers), s.assumedPublishing())
+	return slices.Concat(s.ordering(), s.modes(consumers), assumed), slices.Concat(s.layout(), s.processing(consumers), s.failuresAndStarts(consumers))
 }
 
 // assumedThreads marks mqsim's default for RocketMQ's consumers, if they take time for a message. It then decides their capacity.
