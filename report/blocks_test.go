@@ -28,12 +28,12 @@ func TestTheTableDoesNotReassure(t *testing.T) {
 		"every broker is dead": {
 			`systems: {kafka: {version: "4.1"}}
 faults: [{at: 5s, duration: 15s, action: kill, selector: brokers, mode: all}]`,
-			`kill brokers at 5 s for 15 s .* kafka 0 0 20/s writes 19\.\d s \S+ 5\d% available reads 19\.\d s`,
+			`kafka 5\d% 5\d% 19 s 19 s 0 0 \d+ 20/s 0/s .* 5–20 s broker-1, broker-2 and broker-3 are killed`,
 		},
 		"writes are confirmed and dropped": {
 			`systems: {rabbitmq: {version: "3.10"}}
 faults: [{at: 5s, duration: 15s, action: kill, selector: primary}]`,
-			`rabbitmq 4\d\d \d 8\.\d/s writes 0 s \S+ reads 2\d\.\d s .* reads were down for 2\d s .* no other node has the queue`,
+			`reads were down for 2\d s.* rabbitmq \d+% [34]\d% 0 s 2\d s 4\d\d \d \d+ .*20/s 0/s .* no other node has the queue`,
 		},
 		"consumed messages lose every replica": {
 			`systems: {kafka: {version: "3.9", coordination: zookeeper}}
@@ -43,7 +43,7 @@ faults: [{at: 5s, duration: 1s, action: wipe, selector: brokers, mode: all}]`,
 		"a follower is dead": {
 			`systems: {rabbitmq: {version: "4.1", queue: {x-queue-type: quorum}}}
 faults: [{at: 5s, duration: 15s, action: kill, selector: n3}]`,
-			`rabbitmq 0 0 20/s writes 0 s \S+ reads 0 s`,
+			`rabbitmq 100% 100% 0 s 0 s 0 0 \d 20/s 20/s 20/s`,
 		},
 	} {
 		text := oneLine(render(t, "table", runText(t, load+c.scenario), Options{}))
@@ -57,8 +57,8 @@ func TestEverySystemHasItsSetupInEveryFormat(t *testing.T) {
 workload: {producerRate: 10}
 systems: {kafka: {version: "4.3"}, rocketmq: {version: "5.5", broker: {brokerRole: SYNC_MASTER}}}`)
 	for lang, wanted := range map[string][]string{
-		"en": {"no message was lost; there was no downtime", "s default; Kafka", "MASTER that waits for no slave"},
-		"zh": {"没有消息丢失；没有中断", "mqsim 的默认值", "inSyncReplicas=1"},
+		"en": {"No system lost a message. ", "s default; Kafka", "MASTER that waits for no slave"},
+		"zh": {"所有系统都没有丢失消息", "mqsim 的默认值", "inSyncReplicas=1"},
 	} {
 		for format, details := range map[string]string{"table": "--timeline", "markdown": "<details", "html": `<details class="rest"`} {
 			text, _, _ := strings.Cut(oneLine(render(t, format, f, Options{Lang: lang})), details)

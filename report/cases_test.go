@@ -17,6 +17,7 @@ import (
 	"gopkg.in/yaml.v3"
 
 	"github.com/mqsim/mqsim/internal/base/layout"
+	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/testutil/chinese"
 	"github.com/mqsim/mqsim/internal/testutil/claims"
 	"github.com/mqsim/mqsim/internal/testutil/testflag"
@@ -121,6 +122,7 @@ func (c *explanationCase) check(t *testing.T, sc *scenarios.Scenario, systems ..
 			for _, r := range v.file.Results {
 				c.checkVerdict(t, r)
 				checkReasons(t, r)
+				checkFixes(t, r)
 			}
 		}
 	})
@@ -130,6 +132,9 @@ func (c *explanationCase) check(t *testing.T, sc *scenarios.Scenario, systems ..
 		for _, v := range visits {
 			c.checkProhibitions(t, v, true)
 			checkLanguages(t, v.file)
+			for _, r := range v.file.Results {
+				checkOutageLines(t, r.Shown())
+			}
 		}
 
 		if c.Golden && *seedOffset == 0 {
@@ -327,6 +332,13 @@ func checkReasons(t *testing.T, r *result.Result) {
 		if m.Kind == result.MomentLost || (m.Kind != result.MomentPause && (entry{kind: m.Kind}).isIncident()) {
 			assert.NotEmpty(t, m.Because.En, m.Text.En)
 		}
+	}
+}
+
+// checkFixes requires that the cluster and its clients recover after each change that is offered.
+func checkFixes(t *testing.T, r *result.Result) {
+	for _, a := range r.Advice {
+		assert.True(t, impact.Recovers(a.With), "%v", a.Set)
 	}
 }
 

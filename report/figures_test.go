@@ -48,6 +48,7 @@ func TestAFigureIsTheMetricOfItsName(t *testing.T) {
 					checkExpectedValues(t, r)
 					checkTexts(t, f)
 					checkData(t, f)
+					checkOutageLines(t, r)
 					if r.Metrics["write_downtime"] > 0 {
 						withDowntime.Add(1)
 					}
@@ -236,10 +237,12 @@ func checkData(t *testing.T, f *result.File) {
 	}
 	require.NoError(t, json.Unmarshal(render(t, "benchmark-action", f, Options{}), &series))
 	require.NotEmpty(t, series)
+	want := maps.Clone(r.Metrics)
+	want["lost"], _ = readFigure(t, r, "lost") // the history has the figure of the table
 	for _, e := range series {
 		if name := e.Name[strings.LastIndex(e.Name, " ")+1:]; !strings.HasPrefix(name, "time_per_message") && !strings.HasSuffix(name, "_unavailability") {
-			assert.Contains(t, r.Metrics, name)
-			assert.Equal(t, r.Metrics[name], e.Value, name)
+			assert.Contains(t, want, name)
+			assert.Equal(t, want[name], e.Value, name)
 		}
 	}
 }

@@ -310,6 +310,9 @@ func crashSeeds() *result.File {
 				r.Losses[0].Count += 9
 				r.Harms[0].Count += 9
 			}
+			if seed == 1 && i == 1 {
+				r.Expectations[2].Actual = r.Metrics["lost"].String()
+			}
 			if seed > 1 && i == 1 {
 				r.Verdict, r.Expectations[2].Pass = result.Pass, true
 			}

@@ -6,11 +6,12 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 )
 
 func because(rule string, length int64) []result.Reason {
-	return []result.Reason{{Rule: rule, To: result.Int(length), Text: result.Text{En: rule}}}
+	return []result.Reason{{Rule: rule, Blocker: "server-down", To: result.Int(length), Text: result.Text{En: rule}}}
 }
 
 func TestEachTopicHasItsOwnCause(t *testing.T) {
@@ -20,23 +21,25 @@ func TestEachTopicHasItsOwnCause(t *testing.T) {
 		return in
 	}
 	r := draw{}.result(1)
-	r.Load.Streams, r.Incidents = 4, []result.Incident{down(57, "a/logs-0", "b/pay-ments-1")}
-	require.Contains(t, screenOf(t, r), "0–57 s No writes (on logs and pay-ments): election. Details")
+	r.Load.Streams = 4
+	setIncidents(r, down(57, "a/logs-0", "b/pay-ments-1"))
+	require.Equal(t, "0–57 s Writes are down (on logs and pay-ments): election.", tell(r))
 
 	r.Incidents[0].ByPartition = []result.PartitionReasons{
 		{Partitions: []string{"a/logs-0"}, Reasons: because("one replica", 57)}, {Partitions: []string{"b/pay-ments-1"}, Reasons: because("election", 55)},
 	}
-	require.Contains(t, screenOf(t, r), "No writes (on logs): one replica. 0–55 s No writes (on pay-ments): election. Details")
+	require.Equal(t, "0–57 s Writes are down (on logs and pay-ments): on pay-ments, election. On logs, one replica.", tell(r))
 
 	r.Harms = []result.Harm{
 		{Kind: result.HarmLost, Count: 3, Partitions: []string{"a/audit-0"}, Reasons: because("truncated", 0)},
 		{Kind: result.HarmLost, Count: 90, Partitions: []string{"a/logs-0", "a/logs-1"}, Reasons: because("unflushed", 0)},
 	}
-	require.Contains(t, screenOf(t, r),
-		"90 messages were lost (acknowledged then, in logs): unflushed. 0.0 s 3 messages were lost (acknowledged then, in audit): truncated. Details")
+	require.Contains(t, screenOf(t, r), "90 messages were lost (acknowledged in this period, in logs): unflushed. "+
+		"0.0 s 3 messages were lost (acknowledged in this period, in audit): truncated. Details")
 
 	r.Load.Streams = 1
-	require.Contains(t, screenOf(t, r), "90 messages were lost (acknowledged then): unflushed. 0.0 s 3 messages were lost (acknowledged then): truncated.")
+	require.Contains(t, screenOf(t, r),
+		"90 messages were lost (acknowledged in this period): unflushed. 0.0 s 3 messages were lost (acknowledged in this period): truncated.")
 }
 
 func TestAFailedExpectationGetsItsCause(t *testing.T) {
@@ -46,17 +49,22 @@ func TestAFailedExpectationGetsItsCause(t *testing.T) {
 	require.NotContains(t, screenOf(t, r), "a retry", "one message is not notable")
 
 	r.Expectations = append(r.Expectations, result.Expectation{Check: "duplicates == 0"})
-	require.Contains(t, screenOf(t, r), "The master is down. 0.0 s 1 message was duplicated: a retry.")
+	require.Contains(t, screenOf(t, r), "the master is down. 0.0 s 1 message was duplicated: a retry.")
 }
 
 func TestALossIsBlamedOnlyForAStopThatDowntimeLeaves(t *testing.T) {
 	r := draw{lost: 9}.result(1)
-	r.Metrics["read_downtime"] = result.Int(39)
-	r.Incidents = []result.Incident{outage(result.WriteSide, 0, 20, "election", "a", "b"), outage(result.ReadSide, 20, 19, "stale route", "a", "b")}
-	require.NotContains(t, screenOf(t, r), "delivered nothing")
+	r.Harms[0].Last = result.Int(39)
+	tellReads := func(incidents ...result.Incident) string {
+		setIncidents(r, incidents...)
+		r.Outages = append(impact.ListOutages(r, result.WriteSide), result.Outage{Kind: "read", To: result.Int(39)})
+		return tell(r)
+	}
 
-	r.Incidents = []result.Incident{outage(result.ReadSide, 20, 3, "stale route", "a", "b")}
-	require.Contains(t, screenOf(t, r), "delivered nothing for 36 s")
+	require.Contains(t, tellReads(outage(result.WriteSide, 0, 20, "election", "a", "b"), outage(result.ReadSide, 20, 19, "stale route", "a", "b")),
+		"0–39 s Reads are down: until 20 s, there is nothing to read, because writes are held up or fail. From 20 s, stale route. 0")
+	require.Contains(t, tellReads(outage(result.ReadSide, 30, 9, "stale route", "a", "b")),
+		"0–39 s Reads are down: until 30 s, the messages that are due are lost or skipped. From 30 s, stale route. 0")
 }
 
 func TestWeakAcksAreAWaitWithACount(t *testing.T) {
@@ -65,8 +73,8 @@ func TestWeakAcksAreAWaitWithACount(t *testing.T) {
 	r.Harms = []result.Harm{{Kind: result.HarmWeak, Count: 670, Status: "SLAVE_NOT_AVAILABLE", Reasons: because("no slave", 0)}}
 	r.Incidents = []result.Incident{slow(outage(result.WriteSide, 0, 67, "no slave", "a", "b"))}
 	r.Incidents[0].Weak = 670
-	require.Contains(t, screenOf(t, r),
-		"writes were degraded; 670 messages were weakly acknowledged 0–67 s Weak acks: no slave. Details")
+	require.Contains(t, screenOf(t, r), "writes were degraded; 670 messages were weakly acknowledged.")
+	require.Equal(t, "0–67 s Weak acks: no slave.", tell(r))
 }
 
 func TestAReportHasVersionsAndTheSizeOfFaults(t *testing.T) {
@@ -78,14 +86,14 @@ faults:
   - {at: 1s, duration: 1s, action: delay, selector: primary, latency: 100ms, jitter: 5ms}
   - {at: 1s, duration: 1s, action: cpu, selector: primary}`)
 	text := oneLine(render(t, "table", f, Options{}))
-	require.Regexp(t, `old: .* RabbitMQ 3\.10\.\d+, .* new: .* RabbitMQ 4\.1\.\d+, .* kafka: .* Kafka 3\.9\.\d+ with ZooKeeper,`, text)
+	require.Regexp(t, `old: RabbitMQ 3\.10\.\d+, .* new: RabbitMQ 4\.1\.\d+, .* kafka: Kafka 3\.9\.\d+ with ZooKeeper,`, text)
 	require.Equal(t, 1, strings.Count(text, "Kafka 3.9"), text)
 
 	for _, r := range f.Results {
 		r.Story = nil // as in a baseline
 	}
-	require.Regexp(t, `RabbitMQ 3\.10\.\d+ \(old\), RabbitMQ 4\.1\.\d+ \(new\), Kafka 3\.9\.\d+ with ZooKeeper;`, screenOf(t, f.Results...))
-	require.Regexp(t, `loss 3 % on primary at 1 s.*delay primary latency=100ms jitter=5ms at.*cpu primary factor=10 at`, text)
+	require.Regexp(t, `RabbitMQ 3\.10\.\d+ \(old\), RabbitMQ 4\.1\.\d+ \(new\), Kafka 3\.9\.\d+ with ZooKeeper `, screenOf(t, f.Results...))
+	require.Regexp(t, `1.0–2.0 s 3% of the packets .* delayed by 100 ms, with 5 ms of jitter.* 10 times as long`, text)
 }
 
 func TestALongLessonIsCutAtASentence(t *testing.T) {

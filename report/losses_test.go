@@ -20,18 +20,20 @@ func TestALossLineSaysWhichMessages(t *testing.T) {
 	corrupted.Clients = []string{"consumer-0"}
 
 	for want, harms := range map[string][]result.Harm{
-		"1–9 s 20 messages were lost (acknowledged during 1.0–2.0 s and 5–9 s, no longer stored)": {lost(5, 9, gone), lost(1, 2, gone)},
-		"up to 2 s 10 messages were lost (acknowledged then, no longer stored)":                   {lost(-4, 2, gone)},
-		"3.0 s 10 messages were lost (acknowledged then, still on a disk but not readable)":       {lost(3, 3, result.Storage{Stranded: 10})},
-		"3.0 s 10 messages were lost (acknowledged then)":                                         {lost(3, 3, result.Storage{})},
-		"3.0–4.0 s 10 messages were skipped (acknowledged then, still stored)":                    {skipped},
-		"3.0–4.0 s 10 messages were corrupted":                                                    {corrupted},
-		"no downtime 10 messages were corrupted":                                                  {undelivered},
-		"4 of them still on a disk but not readable, 6 of them no longer stored)":                 {lost(3, 3, result.Storage{Stranded: 4, Gone: 6})},
+		"1–9 s 20 messages were lost (acknowledged during 1.0–2.0 s and 5–9 s, no longer stored)":     {lost(5, 9, gone), lost(1, 2, gone)},
+		"up to 2 s 10 messages were lost (acknowledged in this period, no longer stored)":             {lost(-4, 2, gone)},
+		"3.0 s 10 messages were lost (acknowledged in this period, still on a disk but not readable)": {lost(3, 3, result.Storage{Stranded: 10})},
+		"3.0 s 10 messages were lost (acknowledged in this period)":                                   {lost(3, 3, result.Storage{})},
+		"3.0–4.0 s 10 messages were skipped (acknowledged in this period, still stored)":              {skipped},
+		"3.0–4.0 s 10 messages were corrupted":                                                        {corrupted},
+		"10 messages were corrupted":                                                                  {undelivered},
+		"3.0 s 10 messages were lost (acknowledged in this period, 4 of them still on a disk but not readable, 6 of them no longer stored)": {
+			lost(3, 3, result.Storage{Stranded: 4, Gone: 6}),
+		},
 	} {
 		r := draw{}.result(1)
 		r.Harms = harms
-		require.Contains(t, screenOf(t, r), want+": why. Details")
+		require.Equal(t, want+": why.", tell(r))
 	}
 }
 
@@ -54,7 +56,7 @@ func TestEachReasonOfALossHasItsCountAndPeriod(t *testing.T) {
 	} {
 		r := draw{lost: 100}.result(1)
 		r.Harms[0].Reasons, r.Harms[0].Storage = reasons, result.Storage{Gone: 100}
-		brief := strings.NewReplacer(" (acknowledged then, no longer stored)", "", "messages were ", "").Replace(screenOf(t, r))
+		brief := strings.NewReplacer(" (acknowledged in this period, no longer stored)", "", "messages were ", "").Replace(screenOf(t, r))
 		require.Contains(t, brief, want+" Details")
 	}
 }
@@ -67,7 +69,8 @@ func TestALineClaimsOnlyWhatIsKnownOfItsOwnMessages(t *testing.T) {
 	h.Reasons = []result.Reason{
 		{Rule: "a", Text: result.Text{En: "a"}, Count: 80}, {Rule: "b", Text: result.Text{En: "b"}, From: result.Int(50), To: result.Int(50), Count: 20},
 	}
-	require.Contains(t, screenOf(t, r), "80 messages were lost (acknowledged then): a. 50.0 s 20 messages were lost (acknowledged then): b.")
+	require.Contains(t, tell(r),
+		"80 messages were lost (acknowledged in this period): a. 50.0 s 20 messages were lost (acknowledged in this period): b.")
 }
 
 func TestEachGroupThatSkipsHasItsLine(t *testing.T) {
@@ -76,18 +79,12 @@ func TestEachGroupThatSkipsHasItsLine(t *testing.T) {
 		{Kind: result.HarmSkipped, Subscriber: "a", Count: 40, Reasons: because("reset", 0)},
 		{Kind: result.HarmSkipped, Subscriber: "b", Count: 30, Reasons: because("reset", 0)},
 	}
-	require.Contains(t, screenOf(t, r),
-		"40 messages were skipped (acknowledged then, for group a): reset. 0.0 s 30 messages were skipped (acknowledged then, for group b)")
+	require.Contains(t, screenOf(t, r), "40 messages were skipped (acknowledged in this period, for group a): reset. "+
+		"0.0 s 30 messages were skipped (acknowledged in this period, for group b)")
 
 	r.Model, r.Harms = "rabbitmq", r.Harms[:1]
 	r.Ledger.Reads = []result.ReadOutcomes{{Subscriber: "a"}, {Subscriber: "b"}}
-	require.Contains(t, screenOf(t, r), "40 messages were skipped (acknowledged then, for the consumers of a)")
-}
-
-func TestAnotherSeedDoesNotBorrowTheCauseOfALine(t *testing.T) {
-	r := withSeeds(draw{lost: 5}, draw{lost: 80})
-	r.Spread.Runs[0].Harms[0].Cause = "stranded"
-	require.Contains(t, screenOf(t, r), "the slave lacked them. --seed 2 80 messages were lost. Details")
+	require.Contains(t, screenOf(t, r), "40 messages were skipped (acknowledged in this period, for the consumers of a)")
 }
 
 func TestFailedSendsGetALineUnlessTheWaitsExplainThem(t *testing.T) {
@@ -96,13 +93,13 @@ func TestFailedSendsGetALineUnlessTheWaitsExplainThem(t *testing.T) {
 	}
 	r := draw{writes: 9}.result(1)
 	r.Harms = failed
-	require.Contains(t, screenOf(t, r), "The master is down. 0.0 s 50 sends failed: why. Details")
+	require.Contains(t, screenOf(t, r), "the master is down. 0.0 s 50 sends failed: why. Details")
 
 	r.Incidents[0].Failed = 50
 	r.Flow = []result.Flow{{Told: "unknown", Received: "once", Count: 7}, {Told: "unknown", Received: "never", Count: 23}, {Told: "acked", Count: 5}}
-	require.Contains(t, screenOf(t, r), "The master is down. 7 failed sends were delivered anyway, so a retry would duplicate them. Details")
+	require.Contains(t, screenOf(t, r), "the master is down. 7 failed sends were delivered anyway, so a retry would duplicate them. Details")
 
 	r = withSeeds(draw{}, draw{})
 	r.Spread.Runs[0].Harms = failed
-	require.Contains(t, screenOf(t, r), "--seed 2 0.0 s, 50 sends failed: why.")
+	require.Contains(t, screenOf(t, r), "2 seeds Failed sends 0–50.")
 }

@@ -43,7 +43,7 @@ func runCases(t *testing.T, text string, otherSeeds int) *result.File {
 	cases, problems := base.Cases(nil)
 	require.Empty(t, problems)
 
-	f, err := runner.Run(t.Context(), runner.Options{Scenarios: cases, OtherSeeds: otherSeeds})
+	f, err := runner.Run(t.Context(), runner.Options{Scenarios: cases, OtherSeeds: otherSeeds, ShowWorst: true})
 	require.NoError(t, err)
 	return f
 }
@@ -87,7 +87,10 @@ func TestCasesArePrintedAsAMatrix(t *testing.T) {
 		seeds := own.Results[0].WithOtherSeeds()
 		worst := min(collect(seeds, metricOf("write_availability")).min, collect(seeds, metricOf("read_availability")).min)
 		require.Equal(t, worst, m.Tables[0].Entries[1][1].Value)
-		require.Contains(t, oneLine(render(t, "table", own, Options{})), regexp.MustCompile(`writes [^(]*s`).FindAllString(cell.Range, 1)[0])
+		row := readResults(t, "table", own, Options{})["quorum"]
+		require.Contains(t, []string{row["availability write"], row["availability read"]}, m.Tables[0].Entries[1][1].Text)
+		downtime := regexp.MustCompile(`write downtime [^;]*`).FindAllString(cell.Range, 1)[0]
+		require.Contains(t, strings.ToLower(oneLine(render(t, "table", own, Options{}))), downtime)
 		require.Contains(t, cell.Causes[0], "majority")
 	})
 

@@ -47,15 +47,15 @@ func TestAMessageThatTwoGroupsSkipCountsOnce(t *testing.T) {
 
 	assert.Equal(t, r.Metrics["skipped"].Whole(), r.Missing())
 	screen := screenOf(t, r)
-	assert.Contains(t, screen, "kafka: "+skipped+" messages were skipped")
-	assert.Regexp(t, skipped+` messages were skipped \(acknowledged then, for group new-\d`, screen)
+	assert.Contains(t, screen, "; mqsim "+skipped+" messages were skipped")
+	assert.Regexp(t, skipped+` messages were skipped \(acknowledged in this period, for group new-\d`, screen)
 }
 
 func TestEachTopicKeepsItsOwnSkippedMessages(t *testing.T) {
 	r := runText(t, strings.Replace(twoGroupsSkip, "streams: [", "streams: [{name: pay, producers: [{rate: 20}], consumers: [{group: new}]}, ", 1)).Results[0]
 	screen := screenOf(t, r)
-	assert.Regexp(t, `skipped \(acknowledged then, in audit, for group new-[12]`, screen)
-	assert.Contains(t, screen, fmt.Sprintf("%d messages were skipped (acknowledged then, in pay, for group new-0", r.Ledger.Reads[0].Skipped))
+	assert.Regexp(t, `skipped \(acknowledged in this period, in audit, for group new-[12]`, screen)
+	assert.Contains(t, screen, fmt.Sprintf("%d messages were skipped (acknowledged in this period, in pay, for group new-0", r.Ledger.Reads[0].Skipped))
 }
 
 func TestGroupsThatSkipPartlyTheSameMessagesGetALineEach(t *testing.T) {
@@ -72,9 +72,14 @@ func TestNoColumnContradictsTheCheckOfItsName(t *testing.T) {
 	assert.NotContains(t, screenOf(t, runText(t, expiring).Results...), "otherwise", "no check has its name")
 
 	screen := screenOf(t, runText(t, expiring+"expect: {all: [lost == 0, throughput > 20]}").Results...)
-	assert.Regexp(t, `lost expired or.* system otherwise deleted`, screen)
+	assert.Regexp(t, `lost expired or.* system .* otherwise deleted`, screen)
 	assert.Regexp(t, `lost == 0, was \d+ \(this metric includes messages that expired`, screen)
-	assert.Regexp(t, `kept.* throughput`, screen)
+
+	const withoutPhases = `duration: 10s
+systems: {rabbitmq: {version: "4.2", nodes: 1, queue: {x-message-ttl: 1000}}}
+streams: [{name: t, producers: [{rate: 10}], consumers: [{start: drain}]}]
+expect: {all: [throughput > 20]}`
+	assert.Contains(t, readResults(t, "table", runText(t, withoutPhases), Options{})["rabbitmq"], "kept throughput")
 
 	behind := `duration: 5s
 drain: {quiet: 1s}

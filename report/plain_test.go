@@ -51,7 +51,7 @@ func TestTextStaysText(t *testing.T) {
 			switch format.Name {
 			case "markdown":
 				require.NotRegexp(t, `(?m)^# `, out)
-				code := regexp.MustCompile("(?s)```.*?\n```|`[^`\n]*`")
+				code := regexp.MustCompile("(?s:```.*?\n```)|`[^`\n]*`|\n\n(    .*\n)+")
 				require.NotContains(t, code.ReplaceAllString(strings.ReplaceAll(out, "\\`", ""), ""), "<img")
 				columns := 0
 				for line := range strings.Lines(out) {

@@ -4,9 +4,11 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/advice/migration"
+	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -20,6 +22,8 @@ func harmed(key string, n int64) result.WorstSeed {
 
 func withRerun(a result.Advice) *result.Result {
 	r := draw{writes: 50}.result(1)
+	r.Metrics["write_availability"], r.Metrics["read_availability"] = result.Int(44), result.Int(100)
+	r.Metrics["peak_lag"] = 0
 	a.Set = []string{"rocketmq.x=1"}
 	if a.For == "" {
 		r.Rejected = []result.Advice{a}
@@ -30,68 +34,104 @@ func withRerun(a result.Advice) *result.Result {
 }
 
 func TestTheTableOfReruns(t *testing.T) {
-	outage, forEver := result.WorstSeed{Writes: down(50, 100)}, result.WorstSeed{Writes: down(50, 100)}
+	outage, forEver := result.WorstSeed{Writes: down(50, 44)}, result.WorstSeed{Writes: down(50, 44)}
 	forEver.Writes.Down.Open, forEver.Writes.Unrecovered = true, true
+	lost := harmed("lost", 9)
+	with := func(s result.WorstSeed, problem result.ObjectionKind) result.WorstSeed {
+		s.Problems = []result.ObjectionKind{problem}
+		return s
+	}
+	change := func(metric string, before, after result.Number) []result.Change {
+		return []result.Change{{Metric: metric, Before: before, After: after, Better: before.Cmp(after)}}
+	}
+
 	for want, a := range map[string]result.Advice{
-		"what if (worst of 3 seeds) lost failed writes reads nothing changes 0 0 50 s 0 s x=1 0 0 25 s 0 s 75% available Details": {
+		"what if (worst of 3 seeds) write read write read lost sends rocketmq as it is 44% 100% 50 s 0 s 0 0 x=1 75% 100% 25 s 0 s 0 0 Details": {
 			For: "write_downtime", Seeds: []uint64{1, 2, 3}, Without: outage, With: result.WorstSeed{Writes: down(25, 75)},
 		},
-		"what if (seed 4) lost failed writes reads nothing changes 0 0 50+ s 0 s did not recover x=1 0 0 50 s": {
-			For: "write_downtime", Seeds: []uint64{4}, Without: forEver, With: outage,
+		"what if write read write read lost sends rocketmq as it is 44% 100% ≥50 s 0 s 0 0 x=1 44% 100% 50 s": {
+			For: "write_downtime", Seeds: []uint64{1}, Without: forEver, With: outage,
 		},
-		"nothing changes 0 0 did not recover 0 s x=1 0 0 0 s 0 s": {
-			For: "write_downtime", Without: result.WorstSeed{Writes: result.Service{Unrecovered: true}},
-		},
-		"x=1 0 0 did not recover 0 s":               {For: "lost", Without: harmed("lost", 9), With: result.WorstSeed{Writes: result.Service{Unrecovered: true}}},
-		"nothing changes 1,300 0 0 s 0 s x=1 85 0":  {For: "lost", Without: harmed("lost", 1300), With: harmed("lost", 85)},
-		"lost failed duplicated writes reads":       {For: "duplicates", Without: harmed("duplicates", 90)},
-		"x=1 0 0 0 s 0 s Cost: it is slower; it is": {For: "lost", Without: harmed("lost", 9), TradeOff: result.Text{En: "it is slower; it is larger"}},
-		"Cost: the cluster does not fully recover.": {For: "lost", Without: harmed("lost", 9), Stuck: true},
-		"Cost: throughput 900/s → 40/s.": {
-			For: "lost", Without: harmed("lost", 9), Price: []result.Change{{Metric: "throughput", Before: result.Int(900), After: result.Int(40)}},
-		},
-		"x=1 7 0 0 s 0 s Not recommended: it brings a new or larger loss.": {Without: outage, With: harmed("skipped", 7)},
-		"x=1 0 0 50 s 0 s These recommended settings do not help here.":    {Without: outage, With: outage, TradeOff: result.Text{En: "it is slower"}},
+		"0 s 0 s 1,300 0 x=1 100% 100% 0 s 0 s 85 0": {For: "lost", Without: harmed("lost", 1300), With: harmed("lost", 85)},
+		"lost sends duplicated rocketmq":             {For: "duplicates", Without: harmed("duplicates", 90)},
+		"0 0 Cost: it is slower; it is larger.":      {For: "lost", Without: lost, TradeOff: result.Text{En: "it is slower; it is larger"}},
+		"0 0 Cost: throughput 900/s → 40/s.":         {For: "lost", Without: lost, Price: change("throughput", result.Int(900), result.Int(40))},
+		"0 0 Cost: median latency 1.0 ms → 4.0 ms.":  {For: "lost", Without: lost, Price: change("p50", ms(1), ms(4))},
 
-		// A row from before 0.9.0 has no availability.
-		"nothing changes 0 0 2.0 s 0 s degraded 40 s x=1": {
-			For:     "write_degraded",
-			Without: result.WorstSeed{Writes: result.Service{Stopped: result.Extent{Length: 2 * second}, Slow: result.Extent{Length: 40 * second}}},
+		"0 0 -v has a note. Details":             {For: "lost", Without: lost, Note: result.Text{En: "Mind the clients."}},
+		"0 0 The cluster then recovers. Details": {For: "problems", Without: with(outage, impact.Stuck)},
+		"0 0 It leaves a problem: ":              {For: "write_downtime", Without: with(outage, impact.Exited), With: with(result.WorstSeed{}, impact.Exited)},
+		"0 0 It is less safe: it can acknowledge a message that only 1 replica has, instead of 2.": {
+			For: "write_downtime", Without: outage, AckReplicas: [2]int{2, 1},
 		},
+
 		// An early release recorded only one metric.
-		"what if lost failed writes reads x=1 (write_downtime: 50.0 s → 7": {For: "write_downtime", Before: result.Int(50), Worst: result.Int(7)},
+		"x=1 (write_downtime: 50.0 s → 7.0 s) - - - - - -": {For: "write_downtime", Before: result.Int(50), Worst: result.Int(7)},
 	} {
-		require.Contains(t, screenOf(t, withRerun(a)), want)
+		assert.Contains(t, screenOf(t, withRerun(a)), want)
 	}
 }
 
-func TestRerunsShowTheLagThatTheTableShows(t *testing.T) {
-	lag := func(n int64) result.WorstSeed { return result.WorstSeed{Reads: result.Service{PeakLag: result.Int(n)}} }
-	r := withRerun(result.Advice{For: "peak_lag", Without: lag(2027), With: lag(12)})
-	require.NotContains(t, screenOf(t, r), "peak lag")
+func TestARerunFromBeforeTheMeasureHasNoAvailability(t *testing.T) {
+	r := withRerun(result.Advice{For: "lost", Without: result.WorstSeed{Writes: result.Service{Stopped: result.Extent{Length: 2 * second}}}})
+	r.Metrics = result.Metrics{"write_served": result.Int(90), "writes_stopped": result.Int(2), "writes_resumed": result.Int(1)}
+	require.Contains(t, screenOf(t, r), "rocketmq as it is - - 2.0 s ")
+}
 
-	r.Incidents = append(r.Incidents, result.Incident{Side: result.ReadSide, Kind: result.Lagging, To: result.Int(80)})
-	require.Contains(t, screenOf(t, r), "nothing changes 0 0 0 s 0 s peak lag 2,027 x=1 0 0 0 s 0 s peak lag 12")
+func TestOnlyVerboseHasTheChangesThatAreNoFix(t *testing.T) {
+	outage := result.WorstSeed{Writes: down(50, 44)}
+	for want, a := range map[string]result.Advice{
+		"Not recommended: it is odd (seed 4).": {Without: outage, With: outage, Rejection: result.Text{En: "it is odd"}, Seeds: []uint64{4}},
+
+		// Earlier releases recorded no reason, and offered changes that do not recover.
+		"Not recommended: it brings a new or larger loss.":           {Without: outage, With: harmed("skipped", 7)},
+		"Not recommended: it does not clearly help.":                 {Without: outage, With: outage},
+		"Not recommended: the cluster or its clients do not recover": {For: "write_downtime", Without: outage, Stuck: true},
+	} {
+		f := file(withRerun(a))
+		for format := range tableReaders {
+			brief, verbose := oneLine(render(t, format, f, Options{})), oneLine(render(t, format, f, Options{Verbose: true}))
+			assert.Contains(t, brief, "No fix was found for rocketmq; -v shows the changes that were tried.", format)
+			assert.NotRegexp(t, `\bx=1\b`, brief, format)
+			assert.Contains(t, verbose, want, format)
+			assert.NotContains(t, verbose, "--set rocketmq.x=1", "%s: it is nothing to try", format)
+		}
+	}
+}
+
+func TestRerunsShowTheLagOnlyForItsOwnFix(t *testing.T) {
+	lag := func(n int64) result.WorstSeed { return result.WorstSeed{Reads: result.Service{PeakLag: result.Int(n)}} }
+	r := withRerun(result.Advice{For: "read_downtime", Without: lag(2027), With: lag(12)})
+	require.NotContains(t, screenOf(t, r), "2,027")
+
+	r.Advice[0].For = "peak_lag"
+	require.Contains(t, screenOf(t, r), "lag rocketmq as it is 100% 100% 0 s 0 s 0 0 2,027 x=1 100% 100% 0 s 0 s 0 0 12")
 }
 
 func TestWideFiguresDoNotBreakTheTitle(t *testing.T) {
 	without := harmed("duplicates", 90)
 	without.Writes, without.Reads = down(25, 75), down(25, 75)
 	r := withRerun(result.Advice{For: "duplicates", Seeds: []uint64{1, 2, 3}, Without: without})
-	require.Contains(t, screenOf(t, r), "what if (worst of 3 seeds) lost failed duplicated writes reads")
+	require.Regexp(t, `\nwhat if( \(worst of 3 seeds\))? +write +read +write +read +lost +sends +duplicated\n`, string(render(t, "table", file(r), Options{})))
 }
 
 func TestReadsWithoutAConsumerHaveNoFigure(t *testing.T) {
 	r := withRerun(result.Advice{For: "lost", Without: harmed("lost", 9)})
 	delete(r.Metrics, "read_downtime")
-	require.Contains(t, screenOf(t, r), "nothing changes 9 0 0 s - x=1 0 0 0 s -")
+	delete(r.Metrics, "read_availability")
+	require.Contains(t, screenOf(t, r), "as it is 100% - 0 s - 9 0 x=1 100% - 0 s - 0 0")
+}
+
+func TestALowerLatencyIsNoCost(t *testing.T) {
+	price := []result.Change{{Metric: "p50", Before: ms(3900), After: ms(3), Better: -1}}
+	require.NotContains(t, screenOf(t, withRerun(result.Advice{For: "lost", Without: harmed("lost", 9), Price: price})), "Cost")
 }
 
 func TestACostIsPrintedOnce(t *testing.T) {
 	r := withRerun(result.Advice{For: "lost", Without: harmed("lost", 9), TradeOff: result.Text{En: "it is slower"}})
 	both := result.Text{En: "it is larger; it is slower"}
 	r.Advice = append(r.Advice, result.Advice{For: "lost", Set: []string{"y=1"}, Without: harmed("lost", 9), TradeOff: both})
-	require.Contains(t, screenOf(t, r), "Cost: it is slower. y=1 0 0 0 s 0 s Cost: it is larger; the costs above.")
+	require.Contains(t, screenOf(t, r), "Cost: it is slower. y=1 100% 100% 0 s 0 s 0 0 Cost: it is larger; the costs above.")
 }
 
 func TestEveryFormatHasTheRerunsOnce(t *testing.T) {
@@ -117,11 +157,11 @@ func TestOnlyVerboseHasTheNotes(t *testing.T) {
 	})}}
 
 	brief := oneLine(render(t, "table", f, Options{}))
-	require.Contains(t, brief, "another mode 0 0 0 s 0 s Cost: a migration; it is slower.")
+	require.Contains(t, brief, "another mode 100% 100% 0 s 0 s 0 0 Cost: a migration.")
 	require.Equal(t, 1, strings.Count(brief, string(migration.Caveat)), brief)
 	for _, format := range []string{"table", "markdown", "html"} {
 		brief, verbose := oneLine(render(t, format, f, Options{})), oneLine(render(t, format, f, Options{Verbose: true}))
-		for _, part := range []string{"--set rocketmq.x=1", "example.org/migration", note} {
+		for _, part := range []string{"--set rocketmq.x=1", "example.org/migration", note, "it is slower; it is larger"} {
 			require.NotContains(t, brief, part, format)
 			require.Contains(t, verbose, part, format)
 		}
@@ -131,5 +171,5 @@ func TestOnlyVerboseHasTheNotes(t *testing.T) {
 func TestEarlierReleasesKeptAFixWithAnotherSeed(t *testing.T) {
 	r := withSeeds(draw{}, draw{lost: 97}, draw{})
 	r.Spread.Loss.Advice = []result.Advice{{For: "lost", Set: []string{"x=1"}, Without: harmed("lost", 97), Seeds: []uint64{1, 2, 3}, LightSeeds: []uint64{1, 3}}}
-	require.Contains(t, screenOf(t, r), "what if (seed 2) lost failed writes reads nothing changes 97 0 0 s 0 s x=1 0 0")
+	require.Contains(t, screenOf(t, r), "what if (seed 2) write read write read lost sends rocketmq as it is - - 0 s 0 s 97 0 x=1 - - 0 s 0 s 0 0")
 }

@@ -53,6 +53,9 @@ func TestTheAnswerHasASideThatFailsOnlyAtTheEnd(t *testing.T) {
 // Even if all harms occur at once, each has its column on a narrow terminal.
 func TestAWideTableIsSplitAndLosesNoColumn(t *testing.T) {
 	f := crash()
+	for _, r := range f.Results {
+		r.Expectations = nil // one on lost would rename that column
+	}
 	harmed := f.Results[4]
 	harmed.Harms = nil
 	counts := printedRow{}

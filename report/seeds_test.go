@@ -1,89 +1,94 @@
 package report
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/result"
 )
 
-// draw is what one seed gives: seconds of downtime, and lost messages.
-type draw struct{ writes, reads, lost int64 }
-
-func (d draw) result(seed uint64) *result.Result {
-	r := &result.Result{
-		Scenario: "s", System: "rocketmq", Model: "rocketmq", Seed: seed, Verdict: result.Pass, Ledger: &result.Ledger{},
-		Window: [2]result.Number{0, result.Int(90)}, Config: result.Config{Set: map[string]string{"version": "5.3.3"}},
-		Metrics: result.Metrics{
-			"attempted": result.Int(9000), "lost": result.Int(d.lost), "write_downtime": result.Int(d.writes), "read_downtime": result.Int(d.reads),
-			"write_outage": result.Int(d.writes), "read_outage": result.Int(d.reads), "writes_stopped": result.Int(d.writes), "reads_stopped": result.Int(d.reads),
-		},
+func TestTheRowIsTheWorstSeedAndTheTextTellsThatRun(t *testing.T) {
+	draws := []draw{{writes: 40}, {writes: 12, lost: 97}, {writes: 20}}
+	separate := &result.File{}
+	for i, d := range draws {
+		separate.Results = append(separate.Results, d.result(uint64(i+1)))
 	}
-	for i, length := range []int64{d.writes, d.reads} {
-		if length > 0 {
-			r.Incidents = append(r.Incidents, result.Incident{
-				Side: []result.Side{result.WriteSide, result.ReadSide}[i], Kind: result.Down, To: result.Int(length),
-				Reasons: []result.Reason{{To: result.Int(length), Text: result.Text{En: "the master is down"}}},
-			})
+
+	for seeds, f := range map[string]*result.File{"worst of 3 seeds": file(withWorstSeed(2, draws...)), "worst of seeds 1..3": separate} {
+		for format := range tableReaders {
+			row := readResults(t, format, f, Options{})["rocketmq"]
+			assert.Equal(t, []string{"12 s", "97"}, []string{row["downtime write"], row["lost"]}, format)
+
+			text := oneLine(markup.ReplaceAll(render(t, format, f, Options{}), []byte(" ")))
+			assert.Contains(t, text, seeds, format)
+			assert.Regexp(t, `97 messages were lost; writes were down for 12 s\..*seed 2.*0–12 s:? Writes are down: the master is down\.`, text, format)
+			assert.NotContains(t, text, "0–40 s", format)
 		}
 	}
-	if d.lost > 0 {
-		r.Harms = []result.Harm{{Kind: result.HarmLost, Count: d.lost, Reasons: []result.Reason{{Text: result.Text{En: "the slave lacked them"}}}}}
-	}
-	return r
 }
 
-// withSeeds returns the result of the first draw, with the others as seeds 2, 3 and so on.
-func withSeeds(draws ...draw) *result.Result {
-	r := draws[0].result(1)
-	r.Spread = &result.SeedSpread{}
-	for i, d := range draws[1:] {
-		o := d.result(uint64(i + 2))
-		r.Spread.Runs = append(r.Spread.Runs, result.SeedRun{Seed: o.Seed, Verdict: o.Verdict, Metrics: o.Metrics, Incidents: o.Incidents, Harms: o.Harms})
-		if r.Missing() == 0 && d.lost > 0 && (r.Spread.Loss == nil || d.lost > r.Spread.Loss.Missing()) {
-			r.Spread.Loss = o
-		}
-	}
-	return r
+func TestTheTableOfPerformanceHasTheShownSeedToo(t *testing.T) {
+	f := file(withWorstSeed(2, draw{writes: 9}, draw{writes: 12}))
+	require.Regexp(t, `longest outage.* rocketmq - 12.0 s / 0 ms `, oneLine(render(t, "table", f, Options{Verbose: true})))
 }
 
-func screenOf(t *testing.T, results ...*result.Result) string {
-	t.Helper()
-	return oneLine(render(t, "table", &result.File{Results: results}, Options{}))
-}
-
-func TestACellIsTheRangeOverAllSeeds(t *testing.T) {
+func TestAChosenSeedIsShownHoweverTheOthersFared(t *testing.T) {
 	for _, c := range []struct {
-		draws        []draw
-		row, heading string
+		draws              []draw
+		downtime, lost     string
+		answer, afterTable string
 	}{
 		{
-			[]draw{{writes: 20}, {writes: 21}, {writes: 20}}, "0 0 - writes 20–21 s reads 0 s",
-			"no message was lost; writes were down for 20 s 0–20 s The master is down. Details",
+			[]draw{{writes: 6}, {writes: 3}, {writes: 28}}, "6.0 s", "0", "No message was lost; writes were down for 6.0 s.",
+			"0–6 s Writes are down: the master is down. 3 seeds Write downtime 3.0–28 s.",
 		},
-		{[]draw{{writes: 9}, {writes: 7}, {writes: 8}}, "0 0 - writes 7.0–9.0 s reads 0 s", "no message was lost; writes were down for 9.0 s 0–9 s"},
+		{[]draw{{}, {writes: 12}, {writes: 30}}, "0 s", "0", "No message was lost; there was no downtime.", "3 seeds Write downtime 0–30 s."},
 		{
-			[]draw{{writes: 6}, {writes: 3}, {writes: 28}}, "0 0 - writes 3–28 s reads 0 s",
-			"no message was lost; writes were down for 6.0 s 0–6 s The master is down. --seed 3 Writes were down for 28 s. Details",
+			[]draw{{}, {lost: 97}, {}}, "0 s", "0", "97 messages were lost with --seed 2; there was no downtime.",
+			"--seed 2 0.0 s, 97 messages were lost (acknowledged in this period): the slave lacked them. 3 seeds Lost 0–97.",
 		},
-		{
-			[]draw{{}, {lost: 97}, {}}, "0–97 0",
-			"97 messages were lost with --seed 2; there was no downtime --seed 2 0.0 s, 97 messages were lost (acknowledged then): the slave lacked them.",
-		},
-		{[]draw{{lost: 5}, {}, {}}, "0–5 0",
-			"5 messages were lost; there was no downtime 0.0 s 5 messages were lost (acknowledged then): the slave lacked them. Details"},
-		{
-			[]draw{{lost: 5}, {lost: 80}}, "5–80 0",
-			"5 messages were lost; there was no downtime 0.0 s 5 messages were lost (acknowledged then): the slave lacked them. --seed 2 80 messages were lost. Details",
+		{ // the larger loss may have another cause, so it does not borrow this one
+			[]draw{{lost: 5}, {lost: 80}}, "0 s", "5", "5 messages were lost; there was no downtime.",
+			"0.0 s 5 messages were lost (acknowledged in this period): the slave lacked them. 2 seeds Lost 5–80.",
 		},
 	} {
-		text := screenOf(t, withSeeds(c.draws...))
-		require.Contains(t, text, "rocketmq "+c.row)
-		require.Contains(t, text, "rocketmq: "+c.heading)
+		r := withSeeds(c.draws...)
+		row := readResults(t, "table", file(r), Options{})["rocketmq"]
+		assert.Equal(t, []string{c.downtime, c.lost}, []string{row["downtime write"], row["lost"]})
+
+		text := screenOf(t, r)
+		assert.Contains(t, text, "; seed 1; mqsim "+c.answer)
+		assert.Contains(t, text, "rocketmq "+c.afterTable+" Details")
 	}
+}
+
+func TestOneLineHasTheRangesOverTheSeeds(t *testing.T) {
+	fail := func(n int64) []result.Harm { return []result.Harm{{Kind: result.HarmFailed, Count: n}} }
+	for _, c := range []struct {
+		want   string
+		draws  []draw
+		change func(r *result.Result)
+	}{
+		{want: "", draws: []draw{{writes: 20}, {writes: 20}}},
+		{want: "3 seeds Write downtime 20–21 s. ", draws: []draw{{writes: 21}, {writes: 20}, {writes: 20}}},
+		{want: "2 seeds Write downtime 7.0–9.0 s, read downtime 0–4.0 s, lost 0–5. ", draws: []draw{{9, 4, 5}, {7, 0, 0}}},
+		{"", []draw{{}, {}}, func(r *result.Result) { r.Harms, r.Spread.Runs[0].Harms = fail(100), fail(104) }},
+		{"2 seeds Failed sends 100–900. ", []draw{{}, {}}, func(r *result.Result) { r.Harms, r.Spread.Runs[0].Harms = fail(100), fail(900) }},
+	} {
+		r := withWorstSeed(1, c.draws...)
+		if c.change != nil {
+			c.change(r)
+		}
+		assert.Equal(t, c.want+"Details", regexp.MustCompile(`(\d seeds [A-Z].*)?Details`).FindString(screenOf(t, r)))
+	}
+
+	text := screenOf(t, draw{writes: 30}.result(1), draw{writes: 10}.result(2), draw{writes: 12}.result(3))
+	assert.Contains(t, text, "3 seeds Write downtime 10–30 s (median 12 s).", "--seeds asks for statistics")
 }
 
 func TestALossDoesNotHideTheOutage(t *testing.T) {
@@ -92,25 +97,25 @@ func TestALossDoesNotHideTheOutage(t *testing.T) {
 }
 
 func TestNoLossIsClaimedOnlyIfItWasChecked(t *testing.T) {
-	const unchecked = "a loss cannot be ruled out"
+	const unchecked = "A loss cannot be ruled out"
 	for name, c := range map[string]struct {
 		change func(*result.Result)
 		want   string
 	}{
-		"healthy":         {func(*result.Result) {}, "no message was lost; there was no downtime"},
+		"healthy":         {func(*result.Result) {}, "No message was lost; there was no downtime"},
 		"an invalid seed": {func(r *result.Result) { r.Spread.Runs[0] = result.SeedRun{Seed: 2, Verdict: result.Invalid} }, unchecked},
 		"a lower bound":   {func(r *result.Result) { r.LowerBounds = []string{"lost"} }, unchecked},
 		"not measured":    {func(r *result.Result) { delete(r.Metrics, "lost") }, unchecked},
-		"a miss":          {func(r *result.Result) { r.Missed = []result.Miss{{Count: 3}} }, "a subscriber missed messages"},
-		"a purge":         {func(r *result.Result) { r.Ledger.Released = map[string]int64{"purged": 3} }, "some messages were not delivered"},
-		"a filter":        {func(r *result.Result) { r.Ledger.Released = map[string]int64{"filtered": 3} }, "no message was lost"},
+		"a miss":          {func(r *result.Result) { r.Missed = []result.Miss{{Count: 3}} }, "A subscriber missed messages"},
+		"a purge":         {func(r *result.Result) { r.Ledger.Released = map[string]int64{"purged": 3} }, "Some messages were not delivered"},
+		"a filter":        {func(r *result.Result) { r.Ledger.Released = map[string]int64{"filtered": 3} }, "No message was lost"},
 		"a skip elsewhere": {
 			func(r *result.Result) { r.Spread.Runs[0].Harms = []result.Harm{{Kind: result.HarmSkipped, Count: 1}} }, "1 message was skipped with --seed 2",
 		},
 	} {
 		r := withSeeds(draw{}, draw{})
 		c.change(r)
-		require.Contains(t, screenOf(t, r), "rocketmq: "+c.want, name)
+		require.Contains(t, screenOf(t, r), c.want, name)
 	}
 }
 
@@ -143,12 +148,14 @@ func TestALossOnAnotherSeedIsInEveryFormat(t *testing.T) {
 }
 
 func TestTheHeadingCountsTheSeeds(t *testing.T) {
-	light, heavy, once := withSeeds(slices.Repeat([]draw{{}}, 10)...), withSeeds(draw{}), draw{}.result(1)
+	ten := slices.Repeat([]draw{{}}, 10)
+	light, heavy := withWorstSeed(1, ten...), withSeeds(draw{})
 	heavy.System = "big"
-	require.Contains(t, screenOf(t, light), "Ranges cover 10 seeds; the explanations show seed 1.")
-	require.Contains(t, screenOf(t, heavy), "describe seed 1. The run is too heavy for more, unless --other-seeds N asks for them.")
-	require.Regexp(t, `cover 10 seeds \(only 1 for big\);.*More seeds: --other-seeds 9 or --seeds`, screenOf(t, light, heavy))
-	require.Regexp(t, `The table and the text describe seed 1\. .*More seeds: --seeds`, screenOf(t, once))
+	require.Contains(t, screenOf(t, light), "; worst of 10 seeds;")
+	require.Contains(t, screenOf(t, heavy), "; seed 1 (the run is too heavy for more, unless --other-seeds N asks for them);")
+	require.Regexp(t, `; worst of 10 seeds \(only 1 for big\);.*More seeds: --other-seeds 9 or --seeds`, screenOf(t, light, heavy))
+	require.Regexp(t, `; seed 1; .*More seeds: --seeds`, screenOf(t, draw{}.result(1)))
+	require.NotContains(t, screenOf(t, withSeeds(ten...)), "worst")
 }
 
 func TestFailuresOfOtherSeedsCount(t *testing.T) {
@@ -167,5 +174,5 @@ func TestFailuresOfOtherSeedsCount(t *testing.T) {
 		require.NotContains(t, text, "seed: 1}", "a check that is limited to one seed would hide the failure")
 	}
 	require.Contains(t, screenOf(t, r), "0 met, 2 FAILED")
-	require.Contains(t, screenOf(t, r), "writes 9–12 s", "an invalid run has no figures")
+	require.Contains(t, screenOf(t, r), "3 seeds Write downtime 9.0–12 s.", "an invalid run has no figures")
 }

@@ -38,7 +38,7 @@ func TestMarks(t *testing.T) {
 		},
 		Operations: []result.Operation{{Do: "wait", At: result.Int(1)}, {Do: "purge", At: result.Int(42)}},
 	}
-	a := axis{end: result.Int(60), cells: 60}
+	a := axis{end: result.Int(60), cells: 60, room: 60}
 	require.Equal(t, "0         10        20        30        40        50    60 s", a.drawTicks())
 	require.Equal(t, []string{
 		"     ├delay──┤      ^pause                ^purge power-off├┤",
@@ -46,12 +46,20 @@ func TestMarks(t *testing.T) {
 	}, a.drawMarks(newStyle(Options{}), r))
 }
 
+// A run with few messages has a short axis.
+func TestAMarkKeepsItsNameBeyondAShortAxis(t *testing.T) {
+	r := crashShapes()[0].run(1, 0)
+	r.Ledger.Writes.Due = 40
+	r.Faults[0].Action = "power-loss"
+	require.Equal(t, []string{" ├────┤power-loss"}, newAxis([]*result.Result{r}, 60).drawMarks(newStyle(Options{}), r))
+}
+
 func TestManyMarksTakeFewLines(t *testing.T) {
 	r := &result.Result{}
 	for i := range int64(8) {
 		r.Faults = append(r.Faults, result.Fault{Action: "partition", From: result.Int(10 + i), To: result.Int(50), TookHold: true})
 	}
-	require.Len(t, axis{end: result.Int(60), cells: 60}.drawMarks(newStyle(Options{}), r), maxMarkLines)
+	require.Len(t, axis{end: result.Int(60), cells: 60, room: 60}.drawMarks(newStyle(Options{}), r), maxMarkLines)
 }
 
 var stripLabel = regexp.MustCompile(`(?m)^\S* +(faults|writes|reads|lag) +[·█▁├]`)
@@ -77,5 +85,6 @@ func TestWhichStripsAreDrawn(t *testing.T) {
 	require.Equal(t, "faults writes reads faults writes reads lag", listLabels(f))
 
 	delete(second.Metrics, "read_downtime")
+	delete(second.Metrics, "reads_stopped")
 	require.Equal(t, "faults writes reads faults writes", listLabels(f), "it has no consumers")
 }

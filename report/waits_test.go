@@ -1,30 +1,16 @@
 package report
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/stretchr/testify/assert"
 	"github.com/stretchr/testify/require"
 
 	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/result"
 )
-
-// outage is downtime of some of the partitions a and b, with one cause.
-func outage(side result.Side, from, length int64, rule string, partitions ...string) result.Incident {
-	in := result.Incident{
-		Side: side, Kind: result.Down, From: result.Int(from), To: result.Int(from + length), Messages: 10 * length, Partitions: partitions, PartitionsOf: 2,
-	}
-	in.Reasons = []result.Reason{{Rule: rule, From: in.From, To: in.To, Text: result.Text{En: rule}}}
-	return in
-}
-
-func slow(in result.Incident) result.Incident {
-	in.Kind, in.LongestWait = result.Degraded, result.Int(3)
-	return in
-}
 
 func TestABlockTellsTheWaitsInOrderOfTime(t *testing.T) {
 	writes := func(from, length int64, rule string) result.Incident {
@@ -33,75 +19,103 @@ func TestABlockTellsTheWaitsInOrderOfTime(t *testing.T) {
 	reads := func(from, length int64, rule string) result.Incident {
 		return outage(result.ReadSide, from, length, rule, "a", "b")
 	}
-	catchingUp := slow(reads(30, 20, "catching up"))
-	catchingUp.Reasons[0].Blocker = "catching-up"
 	open, ofOne := writes(10, 80, "no majority"), writes(0, 30, "stuck")
-	open.Open, ofOne.Clients, ofOne.ClientsOf = true, []string{"producer-0"}, 2
+	open.Open = true
+	ofOne.Clients, ofOne.ClientsOf = []string{"producer-0"}, 2
+	var many []result.Incident
+	for i, rule := range strings.Fields("a b c d e f g h") {
+		many = append(many, writes(10*int64(i), 9-int64(i)%7, rule))
+	}
 
 	for want, incidents := range map[string][]result.Incident{
-		"0–30 s No writes: election. 30–42 s No reads: stale route.": {
-			reads(30, 12, "stale route"), writes(0, 30, "election"),
-		},
-		"0–9 s No writes: election. 9–49 s No reads: stale route.": {
-			reads(9, 40, "stale route"), writes(0, 9, "election"),
-		},
-		"0–31 s Election.": {writes(0, 30, "election"), reads(0, 31, "election")},
-		"0–30 s No writes: election. 30–50 s Slow reads: catching up.": {writes(0, 30, "election"), catchingUp},
-		"0–30 s No writes (on 1 of 2 queues): election.":               {outage(result.WriteSide, 0, 30, "election", "a")},
-		"0–30 s No writes (for 1 of 2 producers): stuck.":              {ofOne},
-		"from 10 s No majority.":                                       {open},
-		"0–35 s Slow writes: packet loss.":                             {slow(writes(0, 35, "packet loss"))},
-		"0–61 s Slow writes: no slave. 61–67 s No writes: busy.": {
-			slow(writes(0, 61, "no slave")), writes(61, 6, "busy"),
-		},
-		"0–7 s Restart; 2 more times, for 17 s in all.": {
+		"0–30 s Writes are down: election. 30–42 s Reads are down: stale route.": {reads(30, 12, "stale route"), writes(0, 30, "election")},
+		"0–9 s Reads are down: stale route. 9–49 s Writes are down: election.":   {writes(9, 40, "election"), reads(0, 9, "stale route")},
+
+		"0–30 s Writes and reads are down: election.":                                  {writes(0, 30, "election"), reads(0, 31, "election")},
+		"0–30 s Writes are down: election. 0–50 s Reads are down for the same reason.": {writes(0, 30, "election"), reads(0, 50, "election")},
+		"0–30 s Writes are down: election. 0–30 s Reads are down: rebalance.":          {writes(0, 30, "election"), reads(0, 30, "rebalance")},
+
+		"0–30 s Writes are down: election. 30–50 s Reads are slow: catching up.": {writes(0, 30, "election"), slow(reads(30, 20, "catching up"))},
+		"0–30 s Writes are down (on 1 of 2 queues): election.":                   {outage(result.WriteSide, 0, 30, "election", "a")},
+		"0–30 s Writes are down (for 1 of 2 producers): stuck.":                  {ofOne},
+		"from 10 s Writes are down: no majority.":                                {open},
+		"0–35 s Writes are slow: packet loss.":                                   {slow(writes(0, 35, "packet loss"))},
+		"0–61 s Writes are slow: no slave. 61–67 s Writes are down: busy.":       {slow(writes(0, 61, "no slave")), writes(61, 6, "busy")},
+
+		"0–30 s Writes are down: until 10 s, a. From 10 s to 20 s, b. From 20 s, c.": {writes(0, 10, "a"), writes(10, 10, "b"), writes(20, 10, "c")},
+		"0–7 s Writes are down: restart. It happens again at 20–29 s and 40–48 s.": {
 			writes(0, 7, "restart"), writes(20, 9, "restart"), writes(40, 8, "restart"),
 		},
-		"0–10 s A. 10–20 s B. 20–30 s C. 30–40 s D. 2 more waits took 16 s in all; see --timeline.": {
-			writes(0, 10, "a"), writes(10, 10, "b"), writes(20, 10, "c"), writes(30, 10, "d"), writes(40, 8, "e"), writes(48, 8, "f"),
+		"0–7 s Writes are down: a. It happens 4 more times, for 20 s in all.": {
+			writes(0, 7, "a"), writes(10, 5, "a"), writes(20, 5, "a"), writes(30, 5, "a"), writes(40, 5, "a"),
 		},
+		"0–9 s Writes are down: a. 10–18 s Writes are down: b. 20–27 s Writes are down: c. 30–36 s Writes are down: d. " +
+			"40–45 s Writes are down: e. 70–79 s Writes are down: h. 2 more outages took 7.0 s in all; see -v.": many,
 	} {
 		r := draw{}.result(1)
-		r.Incidents = incidents
-		require.Regexp(t, `rocketmq: no message was lost; [a-z; ]+ `+regexp.QuoteMeta(want)+" Details", screenOf(t, r))
+		setIncidents(r, incidents...)
+		assert.Equal(t, want, tell(r))
 	}
 }
 
-func TestAWaitThatNothingGotThroughConcernsAllClients(t *testing.T) {
+func TestAnOutageOfTheWholeLoadConcernsAllClients(t *testing.T) {
 	r := draw{}.result(1)
-	r.Incidents = []result.Incident{outage(result.WriteSide, 10, 20, "election", "a")}
-	busy := slices.Repeat([]int64{5}, 90)
-	r.Series = &result.Series{Step: second, Due: busy, Acked: slices.Clone(busy), Delivered: busy}
-	r.Incidents = append(r.Incidents, outage(result.ReadSide, 40, 20, "rebalance", "a", "b"))
-	require.Contains(t, screenOf(t, r), "No writes (on 1 of 2 queues): election")
+	setIncidents(r, outage(result.WriteSide, 10, 20, "election", "a"))
+	r.Outages[0].Share = result.Int(50)
+	require.Equal(t, "10–30 s Writes are down (on 1 of 2 queues): election.", tell(r))
 
-	clear(r.Series.Acked[10:30])
-	require.Contains(t, screenOf(t, r), "No writes: election", "the other queue only had no message waiting")
+	r.Outages[0].Share = result.Int(100)
+	require.Equal(t, "10–30 s Writes are down: election.", tell(r), "the other queue only had no message waiting")
 
-	r.Series.Delivered, r.Metrics["read_downtime"] = r.Series.Acked, result.Int(20)
-	require.Contains(t, screenOf(t, r), "No service: election", "the table says that reads stopped too")
+	r.Outages = append(r.Outages, result.Outage{Kind: "read", From: result.Int(10), To: result.Int(30), Share: result.Int(100)})
+	require.Equal(t, "10–30 s Writes and reads are down: election.", tell(r), "the table says that reads stopped too")
 }
 
-func TestAWaitDoesNotRepeatItsFault(t *testing.T) {
+func TestCausesThatHoldTogetherSayForWhom(t *testing.T) {
+	ofProducers := func(length int64, rule string, clients ...string) result.Incident {
+		in := outage(result.WriteSide, 10, length, rule, "a", "b")
+		in.Clients, in.ClientsOf = clients, 3
+		return in
+	}
+	tellWith := func(share int64, others result.Incident) string {
+		r := draw{}.result(1)
+		setIncidents(r, ofProducers(70, "cut off", "producer-2"), others)
+		r.Outages[0].Share = result.Int(share)
+		return tell(r)
+	}
+
+	require.Equal(t, "10–80 s Writes are down (for 89% of the load): for 1 of 3 producers, cut off. Until 70 s, for 2 of 3 producers, no confirms.",
+		tellWith(89, ofProducers(60, "no confirms", "producer-0", "producer-1")))
+	require.Equal(t, "10–80 s Writes are down (mostly for 1 of 3 producers): cut off.", tellWith(36, ofProducers(3, "cut off", "producer-0", "producer-1")))
+}
+
+func TestAnOutageOfReadsIsNoNarrowerThanItsShare(t *testing.T) {
+	in := outage(result.ReadSide, 10, 20, "no power", "a")
+	in.PartitionsOf = 16
 	r := draw{}.result(1)
-	r.Incidents = []result.Incident{outage(result.WriteSide, 0, 10, "a", "a", "b"), outage(result.WriteSide, 10, 10, "b", "a", "b")}
-	for i := range r.Incidents {
-		r.Incidents[i].Reasons[0].Origin = result.Text{En: "a fault"}
+	setIncidents(r, in)
+	for share, want := range map[int64]string{6: "on 1 of 16 queues", 50: "for 50% of the load"} {
+		r.Outages[0].Share = result.Int(share)
+		require.Equal(t, "10–30 s Reads are down ("+want+"): no power.", tell(r))
 	}
-	require.Contains(t, screenOf(t, r), "0–10 s A. 10–20 s B. Details")
 }
 
-func TestABlockTellsTheChosenSeed(t *testing.T) {
-	for want, own := range map[string]int64{
-		`writes were down for 29 s.{1,30}0–29 s`:                                               29,
-		`writes were down for 9.0 s.{1,30}0–9 s.{1,40}--seed 3.{1,3}Writes were down for 30 s`: 9,
-		`there was no downtime.{1,30}--seed 3.{1,3}0–30 s, no writes: the master is down`:      0,
-	} {
-		f := &result.File{Results: []*result.Result{withSeeds(draw{writes: own}, draw{writes: 12}, draw{writes: 30})}}
-		for _, format := range []string{"table", "markdown"} {
-			require.Regexp(t, want, oneLine(render(t, format, f, Options{})), format)
-		}
-	}
+func TestACauseIsNotRepeatedForFewerHosts(t *testing.T) {
+	one, both := outage(result.WriteSide, 10, 20, "slow", "a"), outage(result.WriteSide, 10, 20, "slow", "b")
+	one.Reasons[0].Hosts, one.Reasons[0].Text.En = "n1", "n1 is slow"
+	both.Reasons[0].Hosts, both.Reasons[0].Text.En = "n1 n2", "n1 is slow (likewise for n2)"
+	r := draw{}.result(1)
+	setIncidents(r, one, both)
+	require.Equal(t, "10–30 s Writes are down: n1 is slow (likewise for n2).", tell(r))
+}
+
+func TestAFaultIsToldOnceAndBeforeItsOutage(t *testing.T) {
+	r := draw{}.result(1)
+	r.Faults = []result.Fault{{Name: "crash", From: ms(10_200), To: result.Int(40), TookHold: true}}
+	r.Story = []result.Moment{{T: ms(10_200), Kind: result.MomentFault, Fault: "crash", Text: result.Text{En: "n1 is killed"}}}
+	setIncidents(r, outage(result.WriteSide, 10, 10, "a", "a", "b"), outage(result.WriteSide, 2, 3, "b", "a", "b"))
+	r.Incidents[0].Reasons[0].Origin = result.Text{En: "n1 is killed"}
+	require.Equal(t, "2–5 s Writes are down: b. 10–40 s n1 is killed. 10–20 s Writes are down: a.", tell(r))
 }
 
 func TestTheHeadingHasTheFiguresOfTheTable(t *testing.T) {
@@ -135,40 +149,30 @@ func TestTheHeadingHasTheFiguresOfTheTable(t *testing.T) {
 
 func TestAnOutageThatDoesNotEndOnAnotherSeedGetsOneLine(t *testing.T) {
 	r := withSeeds(draw{writes: 20}, draw{})
-	open := outage(result.WriteSide, 80, 10, "", "a", "b")
-	open.Open, open.Reasons[0].Text = true, r.Incidents[0].Reasons[0].Text
+	open := outage(result.WriteSide, 80, 10, "the master is down", "a", "b")
+	open.Open = true
 	r.Spread.Runs[0].Incidents = []result.Incident{open}
 
 	text := screenOf(t, r)
-	require.Contains(t, text, "writes were down for 20 s 0–20 s The master is down. "+
-		"--seed 2 From 80 s, no writes: the master is down; writes did not recover. Details")
-	require.Equal(t, 1, strings.Count(text, "not recover"), text)
+	require.Contains(t, text, "writes were down for 20 s. Writes had not recovered at the end (--seed 2).")
+	require.Contains(t, text, "0–20 s Writes are down: the master is down. --seed 2 From 80 s, writes are down: the master is down; writes did not recover.")
+	require.Equal(t, 1, strings.Count(text, "From 80 s"), text)
 }
 
 func TestTheStripOfWritesShowsAcknowledgements(t *testing.T) {
 	r := draw{lost: 450}.result(1)
 	busy := slices.Repeat([]int64{5}, 90)
 	r.Ledger.Writes.Due, r.Series = 450, &result.Series{Step: second, Due: busy, Acked: busy, Lost: busy}
-	require.Regexp(t, `writes 0 s █+ reads 0 s ·+ `, screenOf(t, r))
+	require.Regexp(t, `writes █+ reads ·+ `, screenOf(t, r))
 }
 
-func TestAWaitOfAnotherSeedGetsItsCause(t *testing.T) {
-	r := withSeeds(draw{writes: 20}, draw{})
-	r.Spread.Runs[0].Incidents = []result.Incident{outage(result.ReadSide, 40, 25, "rebalance", "a", "b")}
-	require.Contains(t, screenOf(t, r), "0–20 s The master is down. --seed 2 40–65 s, no reads: rebalance. Details")
-}
-
-func TestAWaitOfBothSidesNamesTheClientsOfBoth(t *testing.T) {
+func TestEachSideNamesItsOwnClients(t *testing.T) {
 	r := draw{}.result(1)
-	r.Incidents = []result.Incident{outage(result.WriteSide, 0, 30, "stuck", "a", "b"), outage(result.ReadSide, 0, 29, "stuck", "a", "b")}
-	for i, host := range []string{"producer-0", "consumer-0"} {
-		r.Incidents[i].Reasons[0].Host, r.Incidents[i].Reasons[0].Text = host, result.Text{En: host + " is stuck"}
-	}
-	require.Contains(t, screenOf(t, r), "0–30 s producer-0 is stuck (likewise for consumer-0). Details")
+	setIncidents(r, outage(result.WriteSide, 0, 30, "producer-0 is stuck", "a", "b"), outage(result.ReadSide, 0, 29, "consumer-0 is stuck", "a", "b"))
+	require.Equal(t, "0–30 s Writes are down: producer-0 is stuck. 0–29 s Reads are down: consumer-0 is stuck.", tell(r))
 
-	r.Incidents[1] = outage(result.WriteSide, 40, 30, "stuck", "a", "b")
-	r.Incidents[1].Reasons[0].Host, r.Incidents[1].Reasons[0].Text = "producer-1", result.Text{En: "producer-1 is stuck"}
-	require.Contains(t, screenOf(t, r), "0–30 s producer-0 is stuck. 40–70 s producer-1 is stuck. Details")
+	setIncidents(r, r.Incidents[0], outage(result.WriteSide, 40, 30, "producer-1 is stuck", "a", "b"))
+	require.Equal(t, "0–30 s Writes are down: producer-0 is stuck. 40–70 s Writes are down: producer-1 is stuck.", tell(r))
 }
 
 func TestEachSystemHasAStripForEachSide(t *testing.T) {
@@ -177,7 +181,7 @@ streams: [{name: t, backlog: {messages: 2000}, producers: [{rate: 20}], consumer
 systems: {rocketmq: {version: "4.9", slaves: 1}}
 faults: [{at: 10s, duration: 30s, action: partition, between: [producers, primary]}]`)
 	for _, format := range []string{"table", "markdown"} {
-		require.Regexp(t, `0 +40 s.*\n(.*\n)?.*writes.* \x60?█+.?·{10,}.*\n(.*available\n)?.*reads.* \x60?[▆▇█]{20}`, string(render(t, format, f, Options{})), format)
+		require.Regexp(t, `0 .* 40 s\n *faults +├partition─+┤\n *writes +█+.?·{10,}\n *reads +[▆▇█]{20}`, string(render(t, format, f, Options{})), format)
 	}
 	require.Regexp(t, `(?s)</table>\s*</div>\s*<div class="card bars">.*class="band".*class="gap[^"]* down".*<div class="brief"`,
 		string(render(t, "html", f, Options{})))

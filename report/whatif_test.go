@@ -53,7 +53,7 @@ func TestWhatIfJudgesOnlyBeyondTheRange(t *testing.T) {
 		{"on some seeds", []int64{0, 0}, []int64{0, 3}, false, "0 +0–3 +worse", "3.0 s +worse"},
 		{"hardly lower", []int64{90, 91}, []int64{88, 89}, false, "90–91 +88–89", "89 s"},
 		{"one seed", []int64{9}, []int64{3}, false, "9 +3", "3.0 s"},
-		{"not recovered", []int64{7, 9}, []int64{3, 4}, true, "7–9 +3–4 +better", `4.0\+ s`},
+		{"not recovered", []int64{7, 9}, []int64{3, 4}, true, "7–9 +3–4 +better", `≥3.0–4.0 s`},
 	} {
 		var b bytes.Buffer
 		f := &result.WhatIf{Scenario: "s", Before: seedsWith(c.before, false), After: seedsWith(c.after, c.isOpen)}

@@ -175,7 +175,8 @@ func (x *extractor) addReasons(explained Fact, reasons []result.Reason) {
 
 func (x *extractor) listNeeds(needs []result.Condition) (names, remains []string) {
 	for _, c := range needs {
-		if x.prints(c.Text.En) {
+		isOneOfTwo := c.Kind == result.ConditionFault && x.prints("this takes both faults")
+		if x.prints(c.Text.En) || isOneOfTwo {
 			names, remains = append(names, c.Name), append(remains, c.Remains.String())
 		}
 	}
