@@ -10,5 +10,5 @@ operations:
   - {at: 10s, do: reset-node, node: n1, must: fail}
 x-view: report
 x-must:
-  - {text: "The operation reset-node on n1 did not succeed"}
+  - {text: "An operator resets n1, but the command fails"}
   - {text: "it failed halfway"}

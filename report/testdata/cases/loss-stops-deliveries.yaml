@@ -10,6 +10,6 @@ faults:
 x-view: report
 x-must:
   - {metric: read_downtime, value: 29..32}
-  - {text: "because its messages were lost or skipped"}
+  - {text: "the messages that are due are lost or skipped"}
 x-must-not:
   - {side: read, kind: down, to: 20..}

@@ -20,7 +20,7 @@ faults:
 x-view: report
 x-must:
   - {harm: skipped, client: nightly-export, count: 100..900, from: 10..15, to: 35..40, rule: harm.in-sync-wiped, host: broker-1}
-  - {text: "skipped (acknowledged then, for group nightly-export"}
+  - {text: "skipped (acknowledged in this period, for group nightly-export"}
 x-must-not:
   - {harm: discarded}
   - {harm: skipped, setting: topic.unclean.leader.election.enable=true}

@@ -8,6 +8,6 @@ faults:
   - {at: 15s, action: power-loss, selector: primary, duration: 4s}
 x-must:
   - {side: write, kind: down, entry: stands, quiet: true, length: 5..}
-  - {text: "+ s"}
+  - {text: [≥, down for at least]}
 x-must-not:
   - {side: write, open: true}

@@ -9,4 +9,4 @@ operations:
 x-view: report
 x-golden: true
 x-must:
-  - {text: "rolling restart of broker-a-2, broker-a-1 and broker-a-0"}
+  - {text: "restarts broker-a-2, broker-a-1 and broker-a-0, one after the other"}

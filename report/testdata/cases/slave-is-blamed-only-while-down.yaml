@@ -9,5 +9,5 @@ faults:
   - {at: 25s, duration: 10s, action: wipe, selector: broker-a-0}
 x-view: report
 x-must:
-  - {text: "0–10 s 98 messages were lost after delivery (acknowledged then): broker-a-0"}
-  - {text: "10–25 s 152 messages were lost after delivery (acknowledged then): broker-a-1"}
+  - {text: "0–10 s 98 messages were lost after delivery (acknowledged in this period): broker-a-0"}
+  - {text: "10–25 s 152 messages were lost after delivery (acknowledged in this period): broker-a-1"}

@@ -11,4 +11,5 @@ x-view: report
 x-golden: true
 x-must:
   # The producer on n3 is down for as long as its node pauses, so the fix is one for the split cluster and not for the downtime.
-  - {text: "quorum queues, heartbeat=10, closing the connection when a publish blocks, cluster_partition_handling=pause_minority"}
+  - {fix: problems, setting: broker.cluster_partition_handling=pause_minority, after: 0}
+  - {text: "quorum queues + 3 more"}

@@ -11,6 +11,6 @@ x-view: report
 x-must:
   - {harm: skipped, client: new-0, from: 60..90, setting: consumer.auto.offset.reset=latest}
   - {harm: discarded, count: 1..400, to: 19..21, rule: harm.tail-unflushed}
-  - {text: "skipped (acknowledged then, for group"}
+  - {text: "skipped (acknowledged in this period, for group"}
 x-must-not:
   - {harm: skipped, fault: fault-1}

@@ -18,4 +18,4 @@ x-must:
   - {harm: lost, rule: harm.unflushed, from: 75..110, to: 109..111}
   - {harm: lost, rule: kafka.leader-alone}
   - {harm: lost, rule: kafka.deposed-leader}
-  - {text: "peak lag"}
+  - {side: read, kind: lagging, rule: backlog.capacity}

@@ -13,7 +13,7 @@ x-race:
   - {harm: lost}
 x-must:
   - {harm: lost, from: 55.., rule: harm.took-over}
-  - {text: "then, no longer stored"}
+  - {text: "in this period, no longer stored"}
   - {fix: lost, setting: producer.requireSendOK=true, after: 0}
 x-must-not:
   - {text: flushDiskType}

@@ -8,7 +8,7 @@ faults:
   - {at: 10s, action: kill, selector: primary+replica, permanent: true}
 x-view: report
 x-must:
-  - {text: "no message was lost; writes"}
+  - {text: "No message was lost; writes"}
   - {side: write, rule: kafka.below-min-isr}
 x-must-not:
   - {harm: discarded}
