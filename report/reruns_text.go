@@ -16,7 +16,8 @@ import (
 
 // This file words a row of the table of reruns: its change, its dangers and its cost.
 
-// labelChange names a change with its place, and a migration by its main step. A change of an early release has its own metric beside it, which no column shows.
+// labelChange names a change with its place, and a migration by its main step. A change of an early release has its own metric beside it,
+// which no column shows.
 func (t *table) labelChange(r *result.Result, a result.Advice) string {
 	whole := t.wordChange(r, a)
 	_, isGone := result.FindSuccessor(a.For)
