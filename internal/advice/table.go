@@ -278,6 +278,8 @@ func (t *table) findDanger(r row) (danger i18n.Text) {
 		return i18n.T("it brings a new or larger loss")
 	case !impact.Recovers(r.worst):
 		return i18n.T("the cluster or its clients do not recover")
+	case r.beats(t.unchanged, sliceutil.Filter(t.figures, impact.Figure.IsLoss)): // any other problem, such as rejected sends, is milder
+		return danger
 	}
 
 	for _, kind := range sliceutil.Without(r.worst.Problems, t.unchanged.worst.Problems) {

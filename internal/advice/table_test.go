@@ -161,6 +161,11 @@ func TestTheRowsOfATable(t *testing.T) {
 			outcomes: map[string]outcome{"a=1": {down: 1, exits: true}},
 			want:     []string{"-a=1"},
 		},
+		"unless it takes the place of a loss": {
+			own: outcome{lost: 30}, named: "a", candidates: []models.Cure{against("a=1")},
+			outcomes: map[string]outcome{"a=1": {exits: true}},
+			want:     []string{"a=1"},
+		},
 		"the row with fewer problems comes first": {
 			own: outcome{down: 30, exits: true}, named: "a b", candidates: []models.Cure{against("a=1"), against("b=1")},
 			outcomes: map[string]outcome{"a=1": {down: 1, exits: true}, "b=1": {down: 10}},
