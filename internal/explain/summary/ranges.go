@@ -9,7 +9,7 @@ import (
 )
 
 // WordRanges tells how far the figures of a system differ between its seeds: "write downtime 16–19 s, lost 0–603". It is zero if they
-// do not. It has the downtime and the losses, and any other figure of which the chosen run does not give a fair idea.
+// do not. It has the downtime, the losses and the unread messages, and any other figure of which the chosen run does not give a fair idea.
 func WordRanges(sys System, withMedians bool) (text result.Text) {
 	rows, shown := ListRows(sys.Runs), ReadRun(sys.Chosen)
 	for _, c := range ChooseColumns(sys.Runs, func(string) bool { return false }) {
@@ -17,7 +17,8 @@ func WordRanges(sys System, withMedians bool) (text result.Text) {
 		if len(values) == 0 || c.Format(values[0]) == c.Format(values[len(values)-1]) {
 			continue
 		}
-		if isMain := c.Group == GroupDowntime || c.Harm.IsLoss(); !isMain && !c.hidesWorse(shown, values) {
+		isProblem := c.Harm.IsLoss() || c.Harm.Harm == result.HarmWaiting
+		if c.Group != GroupDowntime && !isProblem && !c.hidesWorse(shown, values) {
 			continue
 		}
 
