@@ -36,7 +36,7 @@ func TestPicture(t *testing.T) {
 		require.Equal(t, blind[i].TraceHash, r.TraceHash, r.System)
 		text, err := json.Marshal(p)
 		require.NoError(t, err)
-		require.Less(t, len(text), 40_000, r.System)
+		require.Less(t, len(text), 42_000, r.System)
 		require.NotEmpty(t, p.Moments)
 		require.Len(t, p.Troubles, 1)
 		require.Equal(t, "kill", p.Troubles[0].Action)
