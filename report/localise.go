@@ -33,6 +33,9 @@ func (l language) localisedResult(r result.Result) *result.Result {
 		spread := *r.Spread
 		spread.Runs = edited(spread.Runs, inLanguage)
 		spread.Others = sliceutil.Map(spread.Others, func(other *result.Result) *result.Result { return l.localisedResult(*other) })
+		if spread.Loss != nil {
+			spread.Loss = l.localisedResult(*spread.Loss)
+		}
 		r.Spread = &spread
 	}
 	return &r

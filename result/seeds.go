@@ -10,7 +10,7 @@ type SeedSpread struct {
 	// Runs are in order of seed. There are none if the run was too heavy to be repeated.
 	Runs []SeedRun `json:"runs,omitempty"`
 	// Loss is the whole result, with causes, of the seed that has the most messages with one kind of loss. It is
-	// present only if the seed that reports show lacks that kind.
+	// present only if the result's own seed lacks that kind.
 	Loss *Result `json:"loss,omitempty"`
 	// Others are the whole results of further seeds: the worst one, and those with a problem that it lacks.
 	Others []*Result `json:"others,omitempty"`

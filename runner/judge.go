@@ -34,7 +34,7 @@ type judged struct {
 	others  []*judged // the repetitions with other seeds
 	replays []*judged // those of them that were run again for their causes
 	worst   *uint64   // see result.SeedSpread
-	hasLoss bool      // it is a replay from which the report takes a loss
+	hasLoss bool      // it is a replay with a kind of loss that the run's own seed lacks
 
 	mitigations []models.Cure // that advice may try
 	recommended []models.Cure // see models.Curer

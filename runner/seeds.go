@@ -178,9 +178,9 @@ func (d *judged) selectReplays(showsWorst bool) {
 	for _, other := range d.others {
 		replay, selected := &judged{res: other.res}, other.res.Seed == shown.Seed
 		for _, f := range findings {
-			if f.Run != shown && f.Run.Seed == other.res.Seed {
+			if f.Run.Seed == other.res.Seed {
 				selected = true
-				replay.hasLoss = replay.hasLoss || f.Rank == impact.RankLoss
+				replay.hasLoss = replay.hasLoss || (f.Rank == impact.RankLoss && !f.IsNotable(&own))
 			}
 		}
 		if selected {

@@ -29,9 +29,10 @@ func TestSpreadKeepsItsKeys(t *testing.T) {
 	// With three brokers, more replicas are a fix, which has a note as the stored advice does.
 	const run = "run " + fifth + "loss-by-chance.yaml --other-seeds 3 -q -f json --summary"
 
-	// With an SLO above the chosen seed's stop of 5.4 s, only another seed has an outage, and is therefore among the others.
+	// If each message is flushed, no seed loses any. The worst one then has the longest outage, and is among the others.
 	// Slow consumers give that seed a read incident too.
-	const elsewhere = run + " --set slo=5500ms"
+	const flushed = " --set kafka.topic.flush.messages=1"
+	const elsewhere = run + flushed
 	commands := []string{run, run + " --set kafka.brokers=3", elsewhere, elsewhere + " --set streams[0].consumers[0].process=60ms"}
 
 	// A flush for each message lowers the rate of a sender that waits, which is a measured cost.
@@ -49,7 +50,8 @@ faults: [{at: 8s, duration: 3s, action: power-loss, selector: brokers, mode: all
 	text := strings.TrimSuffix(strings.TrimSpace(string(read(t, fifth+"loss-by-chance.yaml"))), "}]") + dies
 	endless := filepath.Join(t.TempDir(), "endless.yaml")
 	require.NoError(t, os.WriteFile(endless, []byte(text), 0o600))
-	commands = append(commands, "run "+endless+" --other-seeds 3 --advice off -q -f json --summary --set slo=5500ms --set duration=20s")
+	runEndless := "run " + endless + " --other-seeds 3 --advice off -q -f json --summary --set duration=20s"
+	commands = append(commands, runEndless, runEndless+flushed)
 	requireKeysStay(t, strings.Join(commands, "\n"), files...)
 }
 

@@ -135,8 +135,8 @@ sections:
       - runs.failed.implied: this is the `problems == 0` that the command adds for the problems which the scenario does not allow
       - runs.stuck: present if the cluster did not recover
       - worst: the worst of all seeds, which reports show; absent if they show the run's own seed, however the others fared
-      - loss: the whole result of the seed that loses the most, if the seed that reports show lacks that kind of loss
-      - others: "the whole results of further seeds: the worst one, and those with a problem that it lacks"
+      - loss: the whole result of the seed that loses the most, if the scenario's own seed lacks that kind of loss
+      - others: "the whole results of further seeds: the worst one, and those with a problem that it lacks, except that in `loss`"
 
   - heading: "### Fixes"
     text: >-
