@@ -65,11 +65,10 @@ func (a *app) runCommand() *cobra.Command {
 	}
 	o.register(a, c)
 	fs := c.Flags()
-	a.seedFlag(fs, &o.seed)
+	fs.Uint64Var(&o.seed, "seed", 0, a.say("show seed `N` instead of the worst; a seed decides all random choices, so it repeats a run exactly"))
 	fs.Var(&o.seeds, "seeds", a.say(seedForms,
 		i18n.T("check the expectations on each of these `SEEDS`, and show the worst, with the median and range")))
-	fs.UintVar(&o.otherSeeds, "other-seeds", 0, a.say("repeat the run with `N` further seeds, to show the range of its figures (default: up "+
-		"to 9, fewer for a heavy scenario)"))
+	fs.UintVar(&o.otherSeeds, "other-seeds", 0, a.say("repeat the run with `N` further seeds (default: up to 9, fewer for a heavy scenario)"))
 	fs.StringVarP(&o.pattern, "match", "k", "", a.say("only scenarios whose name contains `PATTERN` (or matches it, with * or ?)"))
 	fs.StringSliceVar(&o.systems, "systems", nil, a.say("run only the systems `A,B`"))
 	fs.StringArrayVar(&o.sets, "set", nil, a.say(scenarioSetHelp))
