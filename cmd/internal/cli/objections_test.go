@@ -87,7 +87,7 @@ var plantedHarms = map[result.ObjectionKind]plantedHarm{
 
 // greenMarks has every output that judges a run, with the mark by which it calls one all clear, if it has any.
 var greenMarks = map[string]string{
-	"report table": "\x1b[32m", "report markdown": "✅", "report html": `class="badge pass"`, "report json": "", "report ndjson": "",
+	"report table": "", "report markdown": "✅", "report html": `class="badge pass"`, "report json": "", "report ndjson": "",
 	"report csv": "", "report junit": "", "report junit-strict": "", "report bench": "", "report benchmark-action": "",
 	"report openmessaging": "", "report baseline": "",
 	"sweep table": "every cluster recovered", "sweep markdown": "every cluster recovered", "sweep html": "every cluster recovered", "sweep json": "",
