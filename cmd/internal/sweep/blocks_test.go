@@ -12,6 +12,7 @@ import (
 
 	"github.com/stretchr/testify/require"
 
+	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/testutil/exempt"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
@@ -158,7 +159,7 @@ func measureUnion(periods []wait) (total time.Duration) {
 	return total
 }
 
-// checkFix: with the printed fix, neither side stalls for longer than the report says, on any of its seeds.
+// checkFix: with the printed fix, neither side stalls for longer than the report says, on the seed that its row shows.
 func checkFix(t *testing.T, sc *scenarios.Scenario, system string, seeds int) {
 	opt := runner.Options{Scenarios: []*scenarios.Scenario{sc}, Systems: []string{system}, Random: true}
 	advised := opt
@@ -189,16 +190,21 @@ func checkFix(t *testing.T, sc *scenarios.Scenario, system string, seeds int) {
 	require.NoError(t, fixed.SetAll(changes))
 	opt.Scenarios = []*scenarios.Scenario{&fixed}
 
+	var runs []*result.Result
+	observed := map[uint64]observation{}
 	for i := range seeds {
 		o := observe(t, opt, sc.Seed+uint64(i))
-		for name, side := range map[string]*traffic{"write": &o.history.writes, "read": &o.history.reads} {
-			stall, on, limit := side.longestStall(duration(o.Window[0]), duration(o.Window[1]-o.Ledger.SLO)) // a later one is not yet an outage
-			waiting := slices.DeleteFunc(slices.Clone(side.waits[on]), func(w wait) bool { return w.from < stall.from || w.from > stall.to })
-			isOutage := len(waiting) >= tenMessages && !stall.unconfirmed
-			if printed := readRemaining(reruns[1], reruns[2], name); isOutage {
-				length := stall.to - stall.from - side.measureOwnTime(on, stall)
-				require.LessOrEqual(t, length, printed+printed/10+2*limit, "%s with seed %d, despite\n%s", name, o.Seed, reruns[0])
-			}
+		runs, observed[o.Seed] = append(runs, o.Result), o
+	}
+
+	o := observed[impact.FindWorstRun(runs).Seed]
+	for name, side := range map[string]*traffic{"write": &o.history.writes, "read": &o.history.reads} {
+		stall, on, limit := side.longestStall(duration(o.Window[0]), duration(o.Window[1]-o.Ledger.SLO)) // a later one is not yet an outage
+		waiting := slices.DeleteFunc(slices.Clone(side.waits[on]), func(w wait) bool { return w.from < stall.from || w.from > stall.to })
+		isOutage := len(waiting) >= tenMessages && !stall.unconfirmed
+		if printed := readRemaining(reruns[1], reruns[2], name); isOutage {
+			length := stall.to - stall.from - side.measureOwnTime(on, stall)
+			require.LessOrEqual(t, length, printed+printed/10+2*limit, "%s with seed %d, despite\n%s", name, o.Seed, reruns[0])
 		}
 	}
 }

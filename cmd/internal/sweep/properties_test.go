@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"flag"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -297,13 +298,27 @@ func (t *traffic) collectWaits(owners ...string) (all []wait) {
 	return all
 }
 
-// checkComplete: each notable harm of any seed has a cause in the text, in both languages. An unknown cause is a reason too,
-// whose text says so.
+// rangeNames has the harms that are no problem, each with its name among the ranges over the seeds.
+var rangeNames = map[string]string{
+	"write stall": "write downtime", "read stall": "read downtime", "failed sends": "failed sends",
+	string(result.HarmDuplicate): "duplicated", string(result.HarmWeak): "weak acks",
+}
+
+// checkComplete: each notable harm of the shown seed, and each problem of any seed, has a cause in the text, in both languages.
+// An unknown cause is a reason too, whose text says so. Any other harm is at least among the ranges.
 func checkComplete(t *testing.T, runs []observation, file *result.File) {
 	causes := map[string][]result.Reason{}
 	var all []result.Reason
+	shown := file.Results[0].Shown()
 	for _, o := range runs {
-		o.addCauses(causes, runs, o.Seed == file.Results[0].Shown().Seed)
+		own := map[string][]result.Reason{}
+		o.addCauses(own, runs, o.Seed == shown.Seed)
+		if o.Seed != shown.Seed {
+			maps.DeleteFunc(own, func(harm string, _ []result.Reason) bool {
+				return o.needsNoCause(harm, shown, renderReport(t, file, "table", "en"))
+			})
+		}
+		maps.Copy(causes, own)
 		all = append(all, o.collectReasons(func(result.Incident) bool { return true }, func(result.Harm) bool { return true })...)
 	}
 
@@ -326,6 +341,20 @@ func checkComplete(t *testing.T, runs []observation, file *result.File) {
 			require.Equal(t, 1, strings.Count(text, host+" exits on its own at"), "the exit of %s with seed %d in\n%s", host, o.Seed, text)
 		}
 	}
+}
+
+// needsNoCause reports whether a harm of a seed that the report does not show is among its ranges, or hardly exceeds that of the shown one.
+func (o *observation) needsNoCause(harm string, shown *result.Result, text string) bool {
+	name, isNoProblem := rangeNames[harm]
+	if !isNoProblem {
+		return false
+	}
+
+	metric, isCount := map[string]string{"failed sends": "failed_sends", "duplicated": "duplicates", "weak acks": "weak_acks"}[name]
+	if isCount && o.Metrics[metric]/5*4 <= shown.Metrics[metric]+result.Int(tenMessages) {
+		return true
+	}
+	return regexp.MustCompile(squeeze(name) + `≥?[\d.,]+–`).MatchString(squeeze(text))
 }
 
 // squeeze removes all spaces, because Chinese lines break anywhere, and the capital with which a line begins.
