@@ -29,8 +29,8 @@ func TestWhatIfHasTheVerdictOfRun(t *testing.T) {
 	files{"s.yaml": killedLeader}.Write(t, ".")
 
 	out := requireExit(t, codeFail, "run s.yaml -q --what-if kafka.producer.acks=1")
-	assert.Regexp(t, `ranges over 10 seeds\s+before +after\s+lost +0 +0.\d+ +worse`, out)
-	assert.NotRegexp(t, `downtime[^a-z]*(better|worse)`, out, "the session timeout decides it")
+	assert.Regexp(t, `ranges over 10 seeds before after write availability .* lost 0 0.\d+ worse`, out)
+	assert.Regexp(t, `write downtime( \S+ s){2} read downtime( \S+ s){2} lost`, out, "the session timeout decides it, so it is neither better nor worse")
 
 	failure := regexp.MustCompile(`fails with \d of 10 seeds`).FindString(out)
 	require.NotEmpty(t, failure)
