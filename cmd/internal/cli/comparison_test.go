@@ -33,9 +33,9 @@ func runComparison(t *testing.T) {
 		first.file = readResults(t, path)
 		require.Equal(t, mqsim.Engine(), first.file.Engine, "%s is from another source", path)
 	} else {
-		first.print(t, "run", "comparison")
+		first.print(t, "run", "comparison", "-f", "json") // the brief table would explain no worst seed
 	}
-	further.print(t, "run", "comparison.traffic")
+	further.print(t, "run", "comparison.traffic", "-f", "json")
 
 	first.file.Scenarios = append(first.file.Scenarios, further.file.Scenarios...)
 	first.file.Results = append(first.file.Results, further.file.Results...)
