@@ -35,16 +35,18 @@ type tutorialClaim struct {
 // tutorialClaims has an entry for each mqsim command of the tutorial, in order.
 var tutorialClaims = []tutorialClaim{
 	{}, // new
-	{flags: []string{"--advice=off"}, prints: []string{`Injected: kill primary.*Kafka .*RocketMQ .*RabbitMQ `, `EXPECTATIONS \d+ met Details`}},
+	{flags: []string{"--advice=off"}, prints: []string{`Kafka .* is killed.*RocketMQ .* is killed.*RabbitMQ .* is killed`, `EXPECTATIONS \d+ met Details`}},
 	{prints: []string{`orders.yaml: ok`}},
 	{
-		prints:  []string{`cover 10 seeds`, `went on acknowledging messages by itself`, `acks=all in the producers 0 `, `✗ kafka: problems == 0`},
-		excerpt: `(?s)\n\n(kafka[:：].*orders\.yaml:\d+\n)`,
+		prints: []string{
+			`worst of 10 seeds;`, `went on acknowledging messages by itself`, `acks=all in the producers( \S+%){2}( \S+ s){2} 0 `, `✗ kafka: problems == 0`,
+		},
+		excerpt: `(?s)\n\n(kafka ?[(（].*orders\.yaml:\d+\n)`,
 	},
-	{prints: []string{`kafka 0 0 20/s writes 2\d\b`, `request.timeout.ms=10000 in the`, `EXPECTATIONS 1 met`}}, // the partition lasts 20 s
+	{prints: []string{`after kafka \d+% \d+% 2\d s 2\d s 0 0 `, `request.timeout.ms=10000 in the`, `EXPECTATIONS 1 met`}}, // the partition lasts 20 s
 	{prints: []string{`^No acknowledged message was lost`, `isolated crash`, `: mqsim run \S+ --case [^:]+$`}, excerpt: `(?s)(.*)`},
 	{prints: []string{`^REGRESSION`, `problems == 0 was \d+`, `producer.acks all -> 1`,
-		`kafka ✗ \d+ \(was 0\)`, `case isolated ✗ \d+ \(was 0\)`, `if a broker crashes, messages are lost`}},
+		`kafka ✓ [^─]* s ✗ \d+ \(was 0\) 0 `, `case isolated [^─]* s ✗ \d+ \(was 0\) 0 `, `if a broker crashes, messages are lost`}},
 	{prints: []string{`^OK`, `judged by its expectations alone`}, excerpt: `(?s)\n\n(  brokers\n.*?(?:alone\.|判定。)\n)`},
 }
 
