@@ -43,7 +43,7 @@ type Figure struct {
 	// Situation is healthy or broker-down for a rate, the ID of an audit's failure, or run: and the name of a scenario or case.
 	Situation string      `json:"situation"`
 	Label     result.Text `json:"label"`
-	// Metric is the key of a summary.Column for a scenario, whose values are those of the worst seed. Before 0.9.0, they were means.
+	// Metric is the key of a summary.Column for a scenario, whose values are the worst of all seeds. Before 0.9.0, they were means.
 	Metric string `json:"metric"`
 	// Base and New are absent if that side lacks the figure, and null for an outage of an audit that lasts until the repair.
 	Base *result.Number `json:"base,omitempty"`

@@ -5,28 +5,18 @@ import (
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/result"
 )
 
-// This file takes the figures of a scenario's own runs from the table of results, for the worst seed of each side.
+// This file takes the figures of a scenario's own runs from the table of results, each at its worst over the seeds of a side.
 
-// findWorstRun returns the run that a report shows; nil if none is valid.
-func (s sample) findWorstRun() *result.Result {
-	var runs []*result.Result
+// listValidRuns returns the runs of all seeds that prove something.
+func (s sample) listValidRuns() (runs []*result.Result) {
 	for _, r := range s.results {
 		runs = append(runs, r.WithOtherSeeds()...)
 	}
-	return impact.FindWorstRun(slices.DeleteFunc(runs, func(r *result.Result) bool { return r.Verdict == result.Invalid }))
-}
-
-// readRow returns the row of that run.
-func (s sample) readRow() summary.Row {
-	if r := s.findWorstRun(); r != nil {
-		return summary.ReadRun(r)
-	}
-	return nil
+	return slices.DeleteFunc(runs, func(r *result.Result) bool { return r.Verdict == result.Invalid })
 }
 
 // chooseColumns returns those that all systems and cases of a scenario share, on both sides. A harm that has clearly moved gets one.
@@ -34,14 +24,14 @@ func (c *Comparison) chooseColumns(family string) []summary.Column {
 	var runs []*result.Result
 	for _, s := range c.samples {
 		if c.findFamily(s.now.results[0].Scenario) == family {
-			runs = append(runs, s.base.findWorstRun(), s.now.findWorstRun())
+			runs = slices.Concat(runs, s.base.listValidRuns(), s.now.listValidRuns())
 		}
 	}
 
 	hasMoved := func(metric string) bool {
 		return slices.ContainsFunc(c.Rows, func(r Row) bool { return c.findFamily(r.Scenario) == family && r.Metric == metric && r.Class != Within })
 	}
-	return summary.ChooseColumns(slices.DeleteFunc(runs, func(r *result.Result) bool { return r == nil }), hasMoved)
+	return summary.ChooseColumns(runs, hasMoved)
 }
 
 // selectSamples returns the runs of the cluster's scenario or its cases, apart from those that are invalid now.
@@ -63,7 +53,7 @@ func (c *Comparison) labelRun(scenario string) i18n.Text {
 // listRunFigures returns a figure for each of some columns that the new runs measure.
 func (c *Comparison) listRunFigures(s pair, columns []summary.Column) (list []Figure) {
 	first := s.now.results[0]
-	was, is := s.base.readRow(), s.now.readRow()
+	was, is := summary.ReadWorst(s.base.listValidRuns()), summary.ReadWorst(s.now.listValidRuns())
 	for _, column := range columns {
 		key := column.Key
 		if !is.Has(key) {

@@ -40,8 +40,8 @@ type Model interface {
 	Name() string
 	// Table lists settings, versions, quirks and topology keys. It is data: reading it touches no engine.
 	Table() *Table
-	// CountAckReplicas returns how few replicas can have a message when a producer with some settings gets its acknowledgement.
-	CountAckReplicas(set *Resolved) int
+	// CountAckReplicas returns how few replicas can have a message when some producers, with their settings, count it as sent.
+	CountAckReplicas(set *Resolved, g *ProducerGroup) int
 	// Build installs hosts and programs in w. Nothing runs before the world does.
 	Build(w *sim.World, cfg *Config) (Cluster, error)
 }

@@ -14,6 +14,9 @@ import (
 // RealRun is the trace hash of a run on real brokers, which has no trace.
 const RealRun = "real"
 
+// usualOtherSeeds is how many a run gets unless it is heavy.
+const usualOtherSeeds = 9
+
 // command is the line that gives this section again; with a failure, the smallest that shows it.
 func (t *table) command() string {
 	if t.f.Session != "" {
@@ -31,6 +34,9 @@ func (t *table) command() string {
 		args[1] = "verify"
 	} else if len(seeds) > 0 {
 		args = append(args, seedArguments(seeds)...)
+	}
+	if n := t.s.repetitions(); len(seeds) == 0 && n.min == n.max && n.max != result.Int(usualOtherSeeds) {
+		args = append(args, "--other-seeds", n.max.Fixed(0))
 	}
 	if len(systems) < len(t.systemNames()) || len(t.f.Systems) > 0 {
 		args = append(args, "--systems", shell.Word(strings.Join(systems, ",")))

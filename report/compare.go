@@ -132,7 +132,7 @@ type rule struct {
 // rules lists each rule once.
 func (t *table) rules() (rules []rule) {
 	for _, y := range t.s.systems {
-		for _, r := range y.valid() {
+		for _, r := range y.listShownFirst() {
 			for _, why := range r.Why {
 				who := unbroken(y.name)
 				if why.Against != "" {

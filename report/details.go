@@ -67,14 +67,14 @@ func (t *table) promiseLines(r *result.Result) (lines []string) {
 func (t *table) stories() {
 	for _, y := range t.s.systems {
 		told := map[string]bool{}
-		for _, r := range y.valid() {
+		for _, r := range y.listShownFirst() {
 			for _, l := range r.Losses {
 				if len(l.Story) == 0 || told[l.Cause] {
 					continue
 				}
 				told[l.Cause] = true
 				t.line()
-				t.line(t.st.paint(strong, t.say(labelTrace)), " ", t.say(colon, t.say(comma, l.Examples[0], r.System), l.Cause))
+				t.line(t.st.paint(strong, t.say(labelTrace)), " ", t.say(colon, t.join(comma, l.Examples[0], r.System, y.nameOtherSeed(t.language, r)), l.Cause))
 				copyLines(t.page, t.st, t.language, l.Copies, t.width, "  ")
 				t.line()
 				storyLines(t.page, t.st, l.Story, t.width, "  ")

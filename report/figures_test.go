@@ -142,7 +142,7 @@ var titleMetrics = map[string]string{
 	"downtime write": "write_downtime", "downtime read": "read_downtime",
 	"corrupted": "corrupted", "phantom": "phantom", "failed sends": "failed_sends", "weak acks": "weak_acks", "unread": "waiting",
 	"duplicated": "duplicates", "out of order": "reordered", "peak lag": "peak_lag", "throughput": "kept_throughput",
-	"throughput before": "steady:kept_throughput", "throughput during": "fault:kept_throughput", "throughput after": "recovery:kept_throughput",
+	"throughput before": "steady:throughput", "throughput during": "fault:kept_throughput", "throughput after": "recovery:kept_throughput",
 }
 
 // readFigure returns what a column has to show of a run, without the code that fills the table. ok is false if that is not measured.

@@ -91,7 +91,7 @@ func glossary() []meaning {
 			"and is the median of their medians, or the highest of their 99th percentiles."},
 		{append(pageWords("Timeline"), labelCause), "Each system's faults, cluster reactions, downtime and effects on messages, in chronological order. " +
 			"A cause is what blocked the affected partition in this run; the setting in brackets controls that cause."},
-		{words{labelWhatIf, labelAsItIs, labelChange, labelTry}, "Each row is a rerun of the same faults after one change, and shows its worst seed. " +
+		{words{labelWhatIf, labelAsItIs, labelChange, labelTry}, "Each row is a rerun of the same faults after one change, with the seed of the report. A fix has to hold on all seeds. " +
 			"The command shows a run with the first fix beside the original."},
 		{words{labelCost, labelNote, labelDocs}, "Cost: the trade-off of a fix. Note: what has to hold for it to be safe. Docs: the vendor's page on a migration."},
 		{slices.Sorted(maps.Values(endings)), "How the downtime ended: another server took over, " +

@@ -7,6 +7,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/chart"
 	"github.com/mqsim/mqsim/internal/base/i18n"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/result"
 )
 
@@ -107,9 +108,11 @@ func (k chartKind) wordTick(tick chart.Tick) string {
 }
 
 func (t *htmlTable) rateLines(r *result.Result, c chartCells) []htmlLine {
+	reads, groups := listReads(r)
+	delivered := sliceutil.Map(c.rates(reads), func(rate float64) float64 { return rate / float64(groups) })
 	lines := []htmlLine{
 		{Class: "acked", Name: t.say(labelAcked), Filled: true, values: c.rates(r.Series.Acked)},
-		{Class: "delivered", Name: t.label("KeyDelivered"), values: c.rates(r.Series.Delivered)},
+		{Class: "delivered", Name: t.label("KeyDelivered"), values: delivered},
 	}
 	if hasSchedule := !r.Metrics["offered_rate"].IsNever(); hasSchedule {
 		lines = append(lines, htmlLine{Class: "due", Name: t.label("KeyDue"), values: c.rates(r.Series.Due)})

@@ -61,8 +61,9 @@ func suiteOf(f *result.File, s *section) (junit.Suite, result.Number) {
 		}
 	}
 	// The test cases are the expectations, which can be met beside any harm.
-	if text := (&table{language: languageOf("en"), s: s}).summarizeObjections(); text != "" {
-		suite.Output += "Problems: " + text + "\n"
+	en := &table{language: languageOf("en"), s: s}
+	if text := en.join(semicolon, en.bySystem(func(y *system) []string { return []string{y.wordOwnObjections()} })...); text != "" {
+		suite.Output += "Problems: " + released(text) + "\n"
 	}
 	suite.Properties = &junit.Properties{List: sliceutil.AppendNew(nil, properties...)}
 	suite.Time = total.Fixed(3)

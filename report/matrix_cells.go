@@ -30,7 +30,7 @@ func measureOutcome(y *system, show result.Show) *outcome {
 		runs = []*result.Result{{Seed: y.runs[0].Seed}} // an invalid run has no figures
 	}
 
-	worst := impact.FindWorstRun(runs)
+	worst := impact.FindLeastAvailable(runs)
 	lossiest := slices.MaxFunc(runs, func(a, b *result.Result) int {
 		return cmp.Compare(impact.CountUndelivered(a), impact.CountUndelivered(b))
 	})

@@ -49,6 +49,13 @@ func (l language) wordObjections(y *system) (text string) {
 	return released(text)
 }
 
+// wordOwnObjections is wordObjections for the formats whose entries are the seeds that were asked for, and not the worst of the others.
+func (y *system) wordOwnObjections() string {
+	own := *y
+	own.shown = impact.FindWorstRun(y.valid())
+	return languageOf("en").wordObjections(&own)
+}
+
 // summarizeObjections tells those of all systems of a scenario.
 func (t *table) summarizeObjections() string {
 	return released(t.join(semicolon, t.bySystem(func(y *system) []string { return []string{t.wordObjections(y)} })...))
@@ -105,8 +112,7 @@ func whyStuck(r *result.Result) (why string) {
 
 // wordNotes tells the objections and lower bounds of a system in one line, for the formats that have only figures.
 func (y *system) wordNotes() string {
-	en := languageOf("en")
-	return en.join(semicolon, en.wordObjections(y), wordBounds(y.runs[0]))
+	return languageOf("en").join(semicolon, y.wordOwnObjections(), wordBounds(y.runs[0]))
 }
 
 // wordNotes tells those of a single result and its other seeds.

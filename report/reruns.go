@@ -58,28 +58,42 @@ func (t *table) listRerunRows() (rows []rerunRow) {
 		}
 
 		r := y.advisedRun()
-		read := func(a result.Advice, figures result.WorstSeed) summary.Row {
-			if !hasWorstSeeds(a) {
-				return nil
-			}
-			return summary.ReadRerun(r, figures)
-		}
-		asItIs := rerunRow{label: t.say(labelAsItIs, unbroken(y.name)), figures: read(list[0], list[0].Without)}
-		rows = append(rows, asItIs)
+		rows = append(rows, rerunRow{label: t.say(labelAsItIs, unbroken(y.name)), figures: readUnchanged(y, list[0])})
 		for i, a := range list {
-			row := rerunRow{label: t.labelChange(r, a), isChange: true, figures: read(a, a.With), below: t.wordConditions(r, a, list[:i])}
-			if hasWorstSeeds(a) {
-				row.seeds = sliceutil.Without(a.Seeds, a.LightSeeds)
-			}
-			rows = append(rows, row)
+			rows = append(rows, rerunRow{label: t.labelChange(r, a), isChange: true, figures: readChanged(r, a), below: t.wordConditions(r, a, list[:i])})
 		}
 	}
 	return rows
 }
 
+// isOfShownSeed reports whether the row of an entry is the shown seed. Before 0.9.0, it had the worst figures of all seeds.
+func isOfShownSeed(a result.Advice) bool { return a.Shown != nil || !a.Rejection.IsZero() }
+
+// readUnchanged returns the row with which the entries of a system compare.
+func readUnchanged(y *system, a result.Advice) summary.Row {
+	switch {
+	case isOfShownSeed(a):
+		return summary.ReadRun(shownRun(y))
+	case hasWorstSeeds(a):
+		return summary.ReadRerun(y.advisedRun(), a.Without)
+	}
+	return nil
+}
+
+// readChanged returns the row of an entry; nil if the change was given up before it had run with the shown seed.
+func readChanged(r *result.Result, a result.Advice) summary.Row {
+	switch {
+	case a.Shown != nil:
+		return summary.ReadRerun(r, *a.Shown)
+	case hasWorstSeeds(a) && !isOfShownSeed(a):
+		return summary.ReadRerun(r, a.With)
+	}
+	return nil
+}
+
 // hasWorstSeeds reports whether an entry has all figures of its runs. One of an early release has only those of its own metric.
 func hasWorstSeeds(a result.Advice) bool {
-	return len(a.Without.Harms) > 0 || a.Without.Writes != result.Service{} || a.Without.Reads != result.Service{}
+	return isOfShownSeed(a) || len(a.Without.Harms) > 0 || a.Without.Writes != result.Service{} || a.Without.Reads != result.Service{}
 }
 
 // measureReruns returns the columns of the table.
@@ -114,16 +128,17 @@ func (t *table) titleReruns(rows []rerunRow) string {
 	return t.say(labelWhatIf)
 }
 
-// showsInReruns reports whether the table has a column: the service, each loss that a row has, the failed sends, and any other count
-// that is notable and that a change has clearly moved. The lag follows the downtime, so it needs a fix of its own.
+// showsInReruns reports whether the table has a column: the service, the failed sends, each loss that a row has, any other figure
+// that a fix is for, and any notable count that a change clearly raises.
 func (t *table) showsInReruns(c summary.Column, rows []rerunRow) bool {
+	isTarget := slices.ContainsFunc(t.s.systems, func(y *system) bool {
+		return y.advisedRun() != nil && slices.ContainsFunc(y.advisedRun().Advice, func(a result.Advice) bool { return a.For == c.Key })
+	})
 	switch {
-	case c.Key == "peak_lag":
-		return slices.ContainsFunc(t.s.systems, func(y *system) bool {
-			return y.advisedRun() != nil && slices.ContainsFunc(y.advisedRun().Advice, func(a result.Advice) bool { return a.For == c.Key })
-		})
-	case c.IsFixed || c.Harm.Harm == "":
-		return c.IsFixed
+	case isTarget || (c.IsFixed && c.Key != "peak_lag"): // the lag mostly follows the downtime
+		return true
+	case c.Harm.Harm == "":
+		return false
 	}
 
 	var unchanged result.Number
@@ -132,9 +147,8 @@ func (t *table) showsInReruns(c summary.Column, rows []rerunRow) bool {
 		if !row.isChange {
 			unchanged = n
 		}
-		least, most := min(n, unchanged), max(n, unchanged)
-		isMoved := most >= impact.Threshold(t.s.systems[0].runs[0], c.Harm.Metric) && impact.IsClearlyLess(least, most)
-		return isMoved || (c.Harm.IsLoss() && n > 0)
+		isRaised := n >= impact.Threshold(t.s.systems[0].runs[0], c.Harm.Metric) && impact.IsClearlyLess(unchanged, n)
+		return isRaised || (n > 0 && (c.Harm.IsLoss() || c.Harm.Harm == result.HarmWaiting))
 	})
 }
 
@@ -154,10 +168,10 @@ func (t *table) noteReruns() (notes []string) {
 		notes = append(notes, t.say(migration.Caveat))
 	}
 	if hasMigration && !t.o.detailed() {
-		notes[0] = t.join(sentences, notes[0], t.say("-v lists its changes and trade-offs."))
+		notes[0] = t.join(sentences, notes[0], t.say("-v lists its changes and conditions."))
 	}
 	if len(unhelped) > 0 && !t.o.Verbose {
-		notes = append(notes, t.say("No fix was found for %s; -v shows the changes that were tried.", t.list(unhelped)))
+		notes = append(notes, t.say("No fix was found for %s. -v shows what was tried, and --what-if tests a change of yours.", t.list(unhelped)))
 	}
 	return notes
 }
@@ -181,9 +195,6 @@ func (t *table) printRerunRows(rows []rerunRow) {
 	all := t.measureReruns(rows)
 	labels := &all[0]
 	room := min(t.width, rerunsWidth) - t.measureWidth(all[1:]) - len(indent)
-	if layout.Columns(labels.Title) > room {
-		labels.Title = t.say(labelWhatIf)
-	}
 
 	above := make([]cell, len(rows))
 	margins := make([]string, len(rows))
@@ -226,8 +237,8 @@ func (t *table) markdownReruns() {
 func (t *table) whatIf() string {
 	for _, y := range t.s.systems {
 		if fixes := sliceutil.Filter(y.listReruns(), isFix); len(fixes) > 0 {
-			seed := y.advisedRun().Seed
-			if len(fixes[0].Seeds) > 0 { // the first has the problem
+			seed := shownRun(y).Seed
+			if fixes[0].Shown == nil && len(fixes[0].Seeds) > 0 { // the first has the problem
 				seed = fixes[0].Seeds[0]
 			}
 			return t.commandWith(y.name, seed, fixes[0].Set)

@@ -54,6 +54,9 @@ func (t *table) wordConditions(r *result.Result, a result.Advice, above []result
 		return []string{t.join(sentences, append(parts, t.wordRejection(a))...)}
 	}
 
+	if worse := summary.WordWorseSeeds(r, a); !worse.IsZero() {
+		parts = append(parts, t.say("With other seeds, at worst: %s.", t.keep(worse)))
+	}
 	if slices.Contains(a.Without.Problems, impact.Stuck) { // no column shows that
 		parts = append(parts, t.say("The cluster then recovers."))
 	}
@@ -112,15 +115,15 @@ func (t *table) wordCost(a result.Advice, above []result.Advice) string {
 
 var priceNames = map[string]i18n.Msg{"throughput": summary.GroupThroughput, "p50": labelMedianLatency}
 
-// selectTradeOffs returns those of a change that are printed. The default report has none of a migration, and does not
-// repeat those of the rows above.
+// selectTradeOffs returns those of a change that are printed. The default report has only the first of a migration, which is
+// that of its main change, and does not repeat those of the rows above.
 func (t *table) selectTradeOffs(a result.Advice, above []result.Advice) []string {
 	all := strings.Split(t.in(a.TradeOff), t.say(semicolon, "", ""))
 	switch {
 	case t.o.detailed() || a.TradeOff.IsZero():
 		return all
 	case a.Plan != nil:
-		return nil
+		return all[:1]
 	}
 
 	own := sliceutil.Filter(all, func(clause string) bool {

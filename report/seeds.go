@@ -179,3 +179,11 @@ func (t *table) seedLines(y *system) (lines []string) {
 	}
 	return append(lines, t.seedWarnings(y)...)
 }
+
+// nameOtherSeed returns "seed 3" unless a run is the shown one.
+func (y *system) nameOtherSeed(l language, r *result.Result) string {
+	if r == shownRun(y) {
+		return ""
+	}
+	return l.say(labelSeed, r.Seed)
+}

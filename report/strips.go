@@ -98,7 +98,8 @@ func (t *table) drawRates(a axis, r *result.Result) []strip {
 	row := summary.ReadRun(r)
 	all := []strip{{label: t.say(labelWrites), cells: drawLevels(t.st, a.average(r, r.Series.Acked), a.fullRate)}}
 	if row.Has("read_downtime") {
-		all = append(all, strip{label: t.say(labelReads), cells: drawLevels(t.st, a.average(r, r.Series.Delivered), a.fullRate)})
+		reads, groups := listReads(r)
+		all = append(all, strip{label: t.say(labelReads), cells: drawLevels(t.st, a.average(r, reads), a.fullRate*groups)})
 	}
 
 	const notable = 10 // messages; fewer are in flight at any time
@@ -113,6 +114,21 @@ func (t *table) drawRates(a axis, r *result.Result) []strip {
 		all = append(all, strip{label: t.say(labelLag), cells: drawLevels(t.st, lag, a.fullLag), note: note})
 	}
 	return all
+}
+
+// listReads returns the series of deliveries to all consumer groups, and how many of these are owed a message on average.
+// The first delivery to any group would hide the outage of another.
+func listReads(r *result.Result) (series []int64, groups int64) {
+	if r.Series.Received == nil || r.Ledger == nil {
+		return r.Series.Delivered, 1
+	}
+
+	var owed int64
+	for _, reads := range r.Ledger.Reads {
+		owed += reads.Owed
+	}
+	messages := max(1, r.Metrics["acked"].Whole()+r.Load.Backlog)
+	return r.Series.Received, max(1, (owed+messages/2)/messages)
 }
 
 // drawLevels prints a cell for each value. A cell is empty only if its value is 0.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/layout"
+	"github.com/mqsim/mqsim/internal/base/sliceutil"
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
 )
@@ -262,7 +263,7 @@ const maxAbsences = 5
 
 func (t *table) alarms() (all []alarm) {
 	for _, y := range t.s.systems {
-		for _, r := range y.runs {
+		for _, r := range sliceutil.AppendNew(slices.Clone(y.runs), shownRun(y)) {
 			all = append(all, t.alarmsOf(r)...)
 		}
 	}

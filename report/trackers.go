@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"io"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
@@ -43,7 +42,7 @@ func tracker(w io.Writer, f *result.File, _ Options) error {
 			if isBenchmark(r) {
 				notes += "\n" + languageOf("en").throughputLine(r)
 			}
-			for _, series := range ListSeries(s.Name+" / "+y.name, r, y.everySeed) {
+			for _, series := range ListSeries(s.Name+" / "+y.name, y.everySeed) {
 				series.Extra += notes
 				all = append(all, series)
 			}
@@ -52,17 +51,17 @@ func tracker(w io.Writer, f *result.File, _ Options) error {
 	return textfile.WriteJSON(w, all)
 }
 
-// ListSeries returns the row of a run, and its range over some runs that include it. It has only the columns that every table has, so
+// ListSeries returns the worst value of each column in some runs, and its range. It has only the columns that every table has, so
 // that no chart has gaps.
-func ListSeries(subject string, shown *result.Result, runs []*result.Result) (list []Series) {
+func ListSeries(subject string, runs []*result.Result) (list []Series) {
 	seeds := sliceutil.Map(runs, func(r *result.Result) uint64 { return r.Seed })
 	slices.Sort(seeds)
-	origin := "seed " + strconv.FormatUint(shown.Seed, 10)
+	origin := "seed " + seedList(seeds)
 	if len(seeds) > 1 {
-		origin += " of the seeds " + seedList(seeds)
+		origin = "worst of the seeds " + seedList(seeds)
 	}
 
-	row, rows := summary.ReadRun(shown), summary.ListRows(runs)
+	row, rows := summary.ReadWorst(runs), summary.ListRows(runs)
 	for _, c := range summary.Columns {
 		if isCharted := c.IsFixed || c.IsThroughput(); !isCharted || !row.Has(c.Key) {
 			continue

@@ -12,7 +12,9 @@ import (
 
 func TestTheHistoryHasTheRowOfTheWorstSeedAndNothingElse(t *testing.T) {
 	run := func(seed uint64, downtime, during int64) *result.Result {
-		rate := func(n int64) result.Metrics { return result.Metrics{"kept_throughput": result.Int(n)} }
+		rate := func(n int64) result.Metrics {
+			return result.Metrics{"kept_throughput": result.Int(n), "throughput": result.Int(n)}
+		}
 		return &result.Result{
 			Scenario: "crash", System: "kafka", Seed: seed, Verdict: result.Pass,
 			Metrics: result.Metrics{

@@ -40,7 +40,7 @@ type Moment struct {
 	Reruns Text `json:"reruns,omitzero"`
 	// Kind is one of the Moment… constants.
 	Kind string `json:"kind"`
-	// Fault names the fault that it begins. Files from before 0.9.0 lack it.
+	// Fault names the fault or operation that it begins. Files from before 0.9.0 lack it.
 	Fault string `json:"fault,omitempty"`
 	// Minor moments are left out where room is short.
 	Minor bool `json:"minor,omitempty"`
@@ -74,9 +74,11 @@ type Advice struct {
 	Worst  Number   `json:"worst,omitempty"`
 	Open   bool     `json:"open,omitempty"`
 	Seeds  []uint64 `json:"seeds,omitempty"`
-	// Without and With are the figures of the worst seed without and with the change.
+	// Without and With are the worst figures of all seeds without and with the change.
 	Without WorstSeed `json:"without,omitzero"`
 	With    WorstSeed `json:"with,omitzero"`
+	// Shown has the figures of the seed that reports show, with the change. It is absent if the change has not run with that seed.
+	Shown *WorstSeed `json:"shown,omitempty"`
 	// LightSeeds and Rate are only in files of earlier releases, which ran some of Seeds with only Rate messages per second.
 	LightSeeds []uint64 `json:"light_seeds,omitempty"`
 	Rate       Number   `json:"rate,omitempty"`

@@ -427,6 +427,8 @@ type Series struct {
 	P50       []Number `json:"p50"` // null in a step without acks
 	P99       []Number `json:"p99"`
 	Lag       []int64  `json:"lag"`
+	// Received counts the first deliveries to each group; absent unless some message was delivered to several.
+	Received []int64 `json:"received,omitempty"`
 	// Behind is, during the load, how many messages the running replica lacked that was furthest behind its
 	// leader; absent where nothing is replicated.
 	Behind []int64 `json:"behind,omitempty"`

@@ -96,6 +96,10 @@ func (r *Result) WithOtherSeeds() []*Result {
 			continue
 		}
 		if whole := r.Spread.findExplained(run.Seed); whole != nil {
+			if slices.ContainsFunc(whole.Expectations, func(e Expectation) bool { return e.Check == "" }) { // as earlier releases stored them
+				whole = new(*whole)
+				whole.Expectations = run.Failed
+			}
 			all = append(all, whole)
 			continue
 		}

@@ -28,7 +28,7 @@ type Service struct {
 // Availability returns the percentage of the messages that were served within the SLO.
 func (s Service) Availability() Number { return Int(100) - s.Unavailable }
 
-// WorstSeed has the figures of the worst of several seeds. In files from before 0.9.0, each figure is the highest that any seed gave.
+// WorstSeed has, for each figure, the highest value that any of several seeds gave.
 type WorstSeed struct {
 	Writes Service `json:"writes"`
 	Reads  Service `json:"reads"`

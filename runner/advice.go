@@ -161,7 +161,7 @@ func inForce(sys *scenarios.System) string {
 func countAckReplicas(sys *scenarios.System) (fewest int) {
 	for i := range sys.Streams {
 		for _, g := range sys.Streams[i].Producers {
-			n := modelNamed(sys.Model).CountAckReplicas(sys.Set.ForStream(&sys.Streams[i]).With(models.ProducerSection, g.Settings))
+			n := modelNamed(sys.Model).CountAckReplicas(sys.Set.ForStream(&sys.Streams[i]).With(models.ProducerSection, g.Settings), &g)
 			fewest = min(cmp.Or(fewest, n), n)
 		}
 	}

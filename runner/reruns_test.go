@@ -31,28 +31,21 @@ func requireRowsAreReruns(t *testing.T, opt Options, r *result.Result) (rows int
 		opt.Scenarios = []*scenarios.Scenario{&changed}
 		runs := run(t, opt).Results[0].WithOtherSeeds()
 		runs = slices.DeleteFunc(runs, func(run *result.Result) bool { return !slices.Contains(a.Seeds, run.Seed) })
-		require.Equal(t, measureRow(r.WithOtherSeeds()), a.Without, a.Set)
-		require.Equal(t, measureRow(runs), a.With, a.Set)
+		require.Equal(t, impact.MeasureHighest(r.WithOtherSeeds()...), a.Without, a.Set)
+		require.Equal(t, impact.MeasureHighest(runs...), a.With, a.Set)
 		if a.For == "" {
 			require.NotZero(t, a.Rejection, a.Set)
 			continue
 		}
 
 		require.Len(t, runs, len(r.WithOtherSeeds()), a.Set)
-		a.With = impact.MeasureHighest(runs...)
-		require.False(t, impact.AddsLoss(impact.MeasureHighest(r.WithOtherSeeds()...), withoutIntendedSkips(a)), "%v brings a new loss", a.Set)
+		require.Equal(t, impact.MeasureHighest(runs[0]), *a.Shown, a.Set)
+		require.False(t, impact.AddsLoss(a.Without, withoutIntendedSkips(a)), "%v brings a new loss", a.Set)
 		require.True(t, impact.Recovers(a.With), "%v does not recover", a.Set)
 		rows++
 	}
 	require.LessOrEqual(t, rows, 3)
 	return rows
-}
-
-// measureRow returns the figures of the worst of some runs, and the problems of all.
-func measureRow(runs []*result.Result) result.WorstSeed {
-	row := impact.MeasureHighest(impact.FindWorstRun(runs))
-	row.Problems = impact.MeasureHighest(runs...).Problems
-	return row
 }
 
 // withoutIntendedSkips returns the figures of a row. One that limits the retries of poison messages is meant to skip them, if it says so.
@@ -143,15 +136,16 @@ func TestNoQuorumQueueIsRecommendedOnTwoNodes(t *testing.T) {
 }
 
 func TestHowFewReplicasSufficeForAnAcknowledgement(t *testing.T) {
-	const allAck = `rocketmq: {version: "5.3", mode: controller, slaves: 2, broker: {allAckInSyncStateSet: true`
+	const allAck = `rocketmq: {version: "5.3", producer: {requireSendOK: true}, mode: controller, slaves: 2, broker: {allAckInSyncStateSet: true`
 	for system, want := range map[string]int{
-		`kafka: {version: "4.1", topic: {min.insync.replicas: 2}}`:                      2,
-		`kafka: {version: "4.1", topic: {min.insync.replicas: 2}, producer: {acks: 1}}`: 1,
-		`rocketmq: {version: "4.9", slaves: 1}`:                                         1,
-		`rocketmq: {version: "4.9", slaves: 2, broker: {brokerRole: SYNC_MASTER}}`:      2,
-		`rocketmq: {version: "4.9", slaves: 0, broker: {brokerRole: SYNC_MASTER}}`:      1,
-		`rocketmq: {version: "5.3", slaves: 1, broker: {brokerRole: SYNC_MASTER}}`:      1,
-		`rocketmq: {version: "4.9", mode: dledger, slaves: 4}`:                          3,
+		`kafka: {version: "4.1", topic: {min.insync.replicas: 2}}`:                                                  2,
+		`kafka: {version: "4.1", topic: {min.insync.replicas: 2}, producer: {acks: 1}}`:                             1,
+		`rocketmq: {version: "4.9", slaves: 1}`:                                                                     1,
+		`rocketmq: {version: "4.9", slaves: 2, broker: {brokerRole: SYNC_MASTER}}`:                                  1,
+		`rocketmq: {version: "4.9", slaves: 2, producer: {requireSendOK: true}, broker: {brokerRole: SYNC_MASTER}}`: 2,
+		`rocketmq: {version: "4.9", slaves: 0, producer: {requireSendOK: true}, broker: {brokerRole: SYNC_MASTER}}`: 1,
+		`rocketmq: {version: "5.3", slaves: 1, producer: {requireSendOK: true}, broker: {brokerRole: SYNC_MASTER}}`: 1,
+		`rocketmq: {version: "4.9", mode: dledger, slaves: 4}`:                                                      3,
 		allAck + `}}`:                       1,
 		allAck + `, minInSyncReplicas: 2}}`: 2,
 		`rabbitmq: {version: "4.1", nodes: 5, queue: {x-queue-type: quorum}}`: 2,

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/result"
@@ -227,7 +228,9 @@ func figuresOf(r *result.Result) *result.Result {
 	for _, phase := range []string{"steady", "fault", "recovery"} {
 		if all, ok := r.Phases[phase]; ok {
 			figures.Phases[phase] = maps.Clone(all)
-			maps.DeleteFunc(figures.Phases[phase], func(name string, _ result.Number) bool { return name != "kept_throughput" && name != "p50" })
+			maps.DeleteFunc(figures.Phases[phase], func(name string, _ result.Number) bool {
+				return !strings.HasSuffix(name, "throughput") && name != "p50"
+			})
 		}
 	}
 	return figures

@@ -17,7 +17,7 @@ func (t *table) describe(r row) result.Advice {
 	version := t.Result.Config.Set["version"]
 	a := result.Advice{
 		Action: r.Action, TradeOff: r.TradeOff, Note: r.Note, Plan: migration.Describe(t.Result.Model, r.Cure),
-		Without: t.unchanged.measureWorstSeed(), With: r.measureWorstSeed(), Price: t.measurePrice(r), Rejection: r.rejection,
+		Without: t.unchanged.worst, With: r.worst, Price: t.measurePrice(r), Rejection: r.rejection,
 	}
 	if a.Plan != nil {
 		a.Label = cmp.Or(a.Action, migration.Label(r.Cure))
@@ -29,6 +29,9 @@ func (t *table) describe(r row) result.Advice {
 	}
 	for _, run := range r.runs {
 		a.Seeds = append(a.Seeds, run.Seed)
+		if run.Seed == t.Result.Shown().Seed {
+			a.Shown = new(impact.MeasureHighest(run))
+		}
 	}
 	if before, after := t.CountAckReplicas(nil), t.CountAckReplicas(r.Set); after < before {
 		a.AckReplicas = [2]int{before, after}
@@ -36,16 +39,9 @@ func (t *table) describe(r row) result.Advice {
 	return a
 }
 
-// measureWorstSeed returns the figures of the run that a report of the row would show, and the problems of all its runs.
-func (r row) measureWorstSeed() result.WorstSeed {
-	figures := impact.MeasureHighest(impact.FindWorstRun(r.runs))
-	figures.Problems = r.worst.Problems
-	return figures
-}
-
-// measurePrice compares a row with the unchanged run of its first seed.
+// measurePrice compares a row with the unchanged run of the shown seed, or else of its first.
 func (t *table) measurePrice(r row) (price []result.Change) {
-	after := r.runs[0]
+	after := r.runs[max(0, slices.IndexFunc(r.runs, func(run *result.Result) bool { return run.Seed == t.Result.Shown().Seed }))]
 	before := t.unchanged.runs[slices.Index(t.listSeeds(), after.Seed)]
 
 	was, is := before.Phases["steady"]["p50"], after.Phases["steady"]["p50"]

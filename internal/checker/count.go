@@ -23,6 +23,7 @@ type tally struct {
 
 	delivered   int64 // first deliveries: to anybody, of a selected group to that group
 	duplicates  int64
+	received    int64 // first deliveries to each group
 	redelivered int64
 }
 
@@ -109,6 +110,7 @@ func (g *gauge) countDeliveries() {
 			continue
 		}
 		t.delivered += flag(d.Flags&first != 0)
+		t.received++
 		if !s.Backlog() {
 			g.e2e.add(d.At-s.Due, due.at(s.Due))
 		}

@@ -168,7 +168,7 @@ func (g *gauge) series() *result.Series {
 	n = min(n, g.steps())
 	s := &result.Series{
 		Step: seconds(Step), Due: make([]int64, n), Acked: make([]int64, n), Rejected: make([]int64, n),
-		Unknown: make([]int64, n), Delivered: make([]int64, n), Lag: make([]int64, n),
+		Unknown: make([]int64, n), Delivered: make([]int64, n), Received: make([]int64, n), Lag: make([]int64, n),
 	}
 	for cell := range g.tallies {
 		t, k := &g.tallies[cell], g.cells.step(cell)
@@ -183,7 +183,11 @@ func (g *gauge) series() *result.Series {
 		s.Rejected[k] += t.answered[models.Rejected]
 		s.Unknown[k] += t.answered[models.Unknown]
 		s.Delivered[k] += t.delivered
+		s.Received[k] += t.received
 		s.Lag[k] = g.lag[cell]
+	}
+	if slices.Equal(s.Received, s.Delivered) {
+		s.Received = nil
 	}
 	if len(g.lost) > 0 {
 		s.Lost = make([]int64, n)

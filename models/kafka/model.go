@@ -33,7 +33,7 @@ func (Model) Name() string { return "kafka" }
 func (Model) Table() *models.Table { return profile.Table() }
 
 // CountAckReplicas is min.insync.replicas if the producer waits for the ISR, which can shrink to that size.
-func (Model) CountAckReplicas(set *models.Resolved) int {
+func (Model) CountAckReplicas(set *models.Resolved, _ *models.ProducerGroup) int {
 	if set.Str(models.ProducerSection, "acks") != "all" && !profile.Idempotent(set) {
 		return 1
 	}

@@ -48,7 +48,7 @@ func (Model) Name() string { return "rabbitmq" }
 func (Model) Table() *models.Table { return profile.Table() }
 
 // CountAckReplicas is a majority of the members of a quorum queue or a stream. A classic queue goes on without its mirrors.
-func (Model) CountAckReplicas(set *models.Resolved) int {
+func (Model) CountAckReplicas(set *models.Resolved, _ *models.ProducerGroup) int {
 	members := set.Int(models.Topology, "nodes")
 	switch set.Str(models.Queue, "x-queue-type") {
 	case "quorum":

@@ -31,12 +31,14 @@ func (Model) Name() string { return "rocketmq" }
 func (Model) Table() *models.Table { return profile.Table() }
 
 // CountAckReplicas counts the replicas for which a master waits, even after the others have failed.
-func (Model) CountAckReplicas(set *models.Resolved) int {
+func (Model) CountAckReplicas(set *models.Resolved, g *models.ProducerGroup) int {
 	mode, members := set.Str(models.Topology, "mode"), 1+set.Int(models.Topology, "slaves")
 	needed := int64(2)
 	switch {
 	case mode == "dledger":
 		needed = members/2 + 1
+	case !g.RequireSendOK: // a send whose wait has failed still returns normally, with another status
+		needed = 1
 	case mode == "controller" && set.Bool(models.Broker, "allAckInSyncStateSet"):
 		needed = set.Int(models.Broker, "minInSyncReplicas")
 	case mode != "controller" && set.Str(models.Broker, "brokerRole") != "SYNC_MASTER":

@@ -9,7 +9,6 @@ import (
 	"github.com/mqsim/mqsim/cmd/internal/importer"
 	"github.com/mqsim/mqsim/internal/auditrecord"
 	"github.com/mqsim/mqsim/internal/base/i18n"
-	"github.com/mqsim/mqsim/internal/checker/impact"
 	"github.com/mqsim/mqsim/report"
 	"github.com/mqsim/mqsim/result"
 )
@@ -102,7 +101,7 @@ func (m *rateMeter) trackResults(ctx context.Context, c *gatedCluster, runs *res
 		m.notes = append(m.notes, i18n.Textf("%s has no valid run to record", c.audit.Name))
 		return nil, nil
 	}
-	return report.ListSeries(c.nameSubject(auditrecord.TrackedFailure), impact.FindWorstRun(seeds), seeds), nil
+	return report.ListSeries(c.nameSubject(auditrecord.TrackedFailure), seeds), nil
 }
 
 // trackScenario returns a row for the scenario of a cluster, or for each of its cases.
@@ -114,7 +113,7 @@ func trackScenario(c *gatedCluster, now *side, runs *result.File) (entries []rep
 		}
 
 		seeds := runs.Results[i].WithOtherSeeds()
-		entries = append(entries, report.ListSeries(c.nameSubject("run:"+sc.Name), impact.FindWorstRun(seeds), seeds)...)
+		entries = append(entries, report.ListSeries(c.nameSubject("run:"+sc.Name), seeds)...)
 	}
 	return entries
 }

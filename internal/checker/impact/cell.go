@@ -16,6 +16,11 @@ func MeasureWorseSide(r *result.Result) result.Service {
 	return slices.MaxFunc([]result.Service{writes, reads}, compareServices)
 }
 
+// FindLeastAvailable returns the first of some runs that did not recover, or else that with the lowest availability.
+func FindLeastAvailable(runs []*result.Result) *result.Result {
+	return slices.MaxFunc(runs, func(a, b *result.Result) int { return compareServices(MeasureWorseSide(a), MeasureWorseSide(b)) })
+}
+
 // compareServices orders from the mildest to the worst.
 func compareServices(a, b result.Service) int {
 	switch {

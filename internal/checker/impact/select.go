@@ -18,7 +18,7 @@ type Finding struct {
 	Open bool
 }
 
-// FindWorstRun returns the first of some runs that is worst, or nil if there is none. Every table shows that run.
+// FindWorstRun returns the first of some runs that is worst, or nil if there is none. A report shows and explains that run.
 func FindWorstRun(runs []*result.Result) (worst *result.Result) {
 	var highest []int64
 	for _, r := range runs {

@@ -2,6 +2,7 @@ package summary
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/sliceutil"
@@ -11,28 +12,43 @@ import (
 
 // This file words the faults and operations of a run, and what reruns without them have shown.
 
-// listFaultLines returns a line for each fault and operation that the timeline tells, and for each operation that did not succeed.
-func listFaultLines(r *result.Result) (lines []timedLine) {
-	var omitted int
-	for _, m := range r.Story {
-		if m.Kind != result.MomentFault && m.Kind != result.MomentOperation {
-			continue
-		}
-		if m.Minor {
-			omitted++
-			continue
-		}
-		lines = append(lines, timedLine{result.BlockLine{Figure: wordFaultPeriod(r, m), What: m.Text}, m.T})
-	}
+// listFaultLines returns a line for each fault and operation that the timeline tells, and for any other fault at which an outage begins.
+// It adds the failures that the scenario has not injected, unless they happen on a host that is among some causes.
+func listFaultLines(r *result.Result, causes []result.Reason) (lines []timedLine) {
 	if len(r.Story) == 0 {
 		return listBareFaults(r)
 	}
 
-	if len(lines) >= timeline.MaxCauses && omitted > 0 { // with fewer, the omitted ones are repetitions, which their first line counts
-		what := i18n.Pluralf(omitted, "%d more fault or operation followed; see -v", "%d more faults or operations followed; see -v", omitted)
-		lines = append(lines, timedLine{result.BlockLine{What: what}, lines[len(lines)-1].at})
+	told := map[string]bool{}
+	var omitted int
+	for _, m := range r.Story {
+		isRepeated := m.Minor && told[m.Fault] // the first line of a series counts the others
+		beginsOutage := slices.ContainsFunc(r.Outages, func(o result.Outage) bool { return o.Fault != "" && o.Fault == m.Fault })
+		isInjected := m.Kind == result.MomentFault || m.Kind == result.MomentOperation
+		switch {
+		case isRepeated || (!isInjected && !isUntoldFailure(m, causes)):
+		case m.Minor && !beginsOutage:
+			omitted++
+		default:
+			told[m.Fault] = m.Fault != ""
+			lines = append(lines, timedLine{result.BlockLine{Figure: wordFaultPeriod(r, m), What: m.Text}, m.T})
+		}
 	}
-	return lines
+	return append(lines, wordOmittedFaults(omitted)...)
+}
+
+func isUntoldFailure(m result.Moment, causes []result.Reason) bool {
+	isNamed := slices.ContainsFunc(causes, func(why result.Reason) bool { return slices.Contains(strings.Fields(why.Hosts), m.Host) })
+	return m.Kind == result.MomentFailure && !m.Minor && m.Host != "" && !isNamed
+}
+
+// wordOmittedFaults returns the line that counts them, or none.
+func wordOmittedFaults(n int) []timedLine {
+	if n <= 0 {
+		return nil
+	}
+	what := i18n.Pluralf(n, "-v has %d more fault or operation", "-v has %d more faults or operations", n)
+	return []timedLine{{result.BlockLine{What: what}, result.Never}}
 }
 
 // wordFaultPeriod is the time for which the fault of an entry held, or the time of an operation.
@@ -52,7 +68,7 @@ func listBareFaults(r *result.Result) (lines []timedLine) {
 		figure := wordFaultPeriod(r, result.Moment{T: f.From, Kind: result.MomentFault, Fault: f.Name})
 		lines = append(lines, timedLine{result.BlockLine{Figure: figure, What: i18n.Textf("the fault %s hits %s", f.Action, ListNames(f.Hosts))}, f.From})
 	}
-	return lines[:min(len(lines), timeline.MaxCauses)]
+	return append(lines[:min(len(lines), timeline.MaxCauses)], wordOmittedFaults(len(lines)-timeline.MaxCauses)...)
 }
 
 // wordJointFaults says that an outage or a harm takes several faults, if reruns have shown that. Its cause names at most one.

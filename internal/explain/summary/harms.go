@@ -208,9 +208,9 @@ func (s *share) wordStorage() (text result.Text) {
 	return text
 }
 
-// isPartOfWaits reports whether most messages failed, got a weak acknowledgement or stayed unread during the told waits, or for their reasons.
+// isPartOfWaits reports whether most messages failed or stayed unread during the told waits, or for their reasons.
 func (c *composer) isPartOfWaits(f finding, shares []*share) bool {
-	if f.Harm != result.HarmFailed && f.Harm != result.HarmWeak && f.Harm != result.HarmWaiting {
+	if f.Harm != result.HarmFailed && f.Harm != result.HarmWaiting {
 		return false
 	}
 
@@ -220,8 +220,6 @@ func (c *composer) isPartOfWaits(f finding, shares []*share) bool {
 		case f.Run != c.Chosen:
 		case f.Harm == result.HarmFailed && (!isSlow(in) || in.Failed > in.Messages/2):
 			during += in.Failed
-		case f.Harm == result.HarmWeak:
-			during += in.Weak
 		case f.Harm == result.HarmWaiting && in.Side == result.ReadSide && in.Open:
 			during += in.Messages
 		}

@@ -37,6 +37,9 @@ func (c *composer) wordHeading() {
 	}
 
 	heading := i18n.Chain(semicolon, c.Messages, wordDowntime(c.Chosen))
+	if hasDowntime := measureDowntime(c.Chosen) > 0; hasDowntime && impact.FigureOf(result.HarmFailed).IsNotable(c.Chosen) { // else that has told them
+		heading = i18n.Chain(semicolon, heading, wordHarm(c.Chosen, result.HarmFailed, impact.Count(c.Chosen, result.HarmFailed)))
+	}
 	if n := impact.Count(c.Chosen, result.HarmWeak); n > 0 {
 		heading = i18n.Chain(semicolon, heading, wordHarm(c.Chosen, result.HarmWeak, n))
 	}

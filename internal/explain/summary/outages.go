@@ -86,6 +86,17 @@ func (c *composer) listToldIncidents() (list []*result.Incident) {
 	return list
 }
 
+// listCauses returns those of the told periods, and of the harms of the chosen run.
+func (c *composer) listCauses() (list []result.Reason) {
+	for _, p := range c.told {
+		list = append(list, p.causes...)
+	}
+	for i := range c.Chosen.Harms {
+		list = append(list, c.Chosen.Harms[i].Reasons...)
+	}
+	return list
+}
+
 // hasTold reports whether a line on an outage or on slow service has the rules of a reason.
 func (c *composer) hasTold(why *result.Reason) bool {
 	isAlike := func(told result.Reason) bool {

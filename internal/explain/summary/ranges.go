@@ -31,14 +31,33 @@ func WordRanges(sys System, withMedians bool) (text result.Text) {
 	return i18n.Typeset(text)
 }
 
+// WordWorseSeeds tells the figures of a rerun of r that are clearly worse on another seed than on the shown one. It is zero if none is.
+func WordWorseSeeds(r *result.Result, a result.Advice) (text result.Text) {
+	if a.Shown == nil {
+		return text
+	}
+
+	shown, worst := ReadRerun(r, *a.Shown), ReadRerun(r, a.With)
+	for _, c := range Columns {
+		if (c.IsFixed || c.IsGrave()) && worst.Has(c.Key) && c.hidesWorse(shown, []result.Number{worst[c.Key].Number}) {
+			text = i18n.Chain(comma, text, i18n.Textf("%s %s", c.Name.Text(), c.Word(worst)))
+		}
+	}
+	return i18n.Typeset(text)
+}
+
 // hidesWorse reports whether one of some values is clearly worse than that of a row. A few messages make no difference.
-// Where there is downtime, its range stands for those of the availability, the lag and the throughput.
+// Where there is downtime, its range stands for those of the lag and the throughput.
 func (c Column) hidesWorse(row Row, values []result.Number) bool {
 	switch own := row[c.Key].Number; {
-	case c.Harm.Harm == "" && row["write_downtime"].Number+row["read_downtime"].Number > 0:
+	case (c.Key == "peak_lag" || c.IsThroughput()) && row["write_downtime"].Number+row["read_downtime"].Number > 0:
 		return false
 	case c.Better > 0:
-		return impact.Exceeds(own, slices.Min(values))
+		return impact.IsClearlyLess(slices.Min(values), own)
+	case c.Group == GroupDowntime:
+		return impact.IsClearlyLess(own+briefBreak, slices.Max(values))
+	case c.Harm.IsLoss():
+		return impact.IsClearlyLess(own, slices.Max(values))
 	default:
 		return impact.IsClearlyLess(own+result.Int(impact.FewMessages), slices.Max(values))
 	}

@@ -49,7 +49,8 @@ func Compose(sys System) Summary {
 	if !c.OtherSeedsOnly {
 		own := sliceutil.Filter(findings, func(f finding) bool { return f.Run == c.Chosen })
 		c.Setup = FindSetup(c.Chosen)
-		c.tellInOrder(listFaultLines(c.Chosen), c.listWaitLines(own))
+		waits := c.listWaitLines(own)
+		c.tellInOrder(listFaultLines(c.Chosen, c.listCauses()), waits)
 		c.tellFinalReason(c.Chosen)
 		for _, f := range sliceutil.Filter(own, func(f finding) bool { return f.incident == nil }) {
 			c.tellHarm(f)
@@ -82,7 +83,9 @@ type timedLine struct {
 // tellInOrder adds lines in the order of time. A wait can begin just before its fault, with a message that was under way.
 func (c *composer) tellInOrder(faults, waits []timedLine) {
 	for i := range faults {
-		faults[i].at -= second
+		if !faults[i].at.IsNever() {
+			faults[i].at -= second
+		}
 	}
 	for _, line := range slices.SortedStableFunc(slices.Values(slices.Concat(faults, waits)), func(a, b timedLine) int { return a.at.Cmp(b.at) }) {
 		c.Lines = append(c.Lines, line.BlockLine)

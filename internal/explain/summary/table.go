@@ -153,6 +153,20 @@ func ReadRun(r *result.Result) Row {
 	return row
 }
 
+// ReadWorst returns the worst value that any of some runs has in each column. A comparison needs that: a change can make another seed
+// the worst one, whose other figures then differ by chance.
+func ReadWorst(runs []*result.Result) Row {
+	worst := Row{}
+	for _, row := range ListRows(runs) {
+		for _, c := range Columns {
+			if v, ok := row[c.Key]; ok && (!worst.Has(c.Key) || v.Cmp(worst[c.Key].Number)*c.Better < 0) {
+				worst[c.Key] = v
+			}
+		}
+	}
+	return worst
+}
+
 // ReadRerun returns the row of a rerun of r, which has no throughput. Before 0.9.0, it had no availability either.
 func ReadRerun(r *result.Result, figures result.WorstSeed) Row {
 	row := readFigures(r, figures)
@@ -191,7 +205,7 @@ func readFigures(r *result.Result, figures result.WorstSeed) Row {
 func readThroughput(r *result.Result) Row {
 	row := Row{}
 	for _, phase := range []string{"steady", "fault", "recovery"} {
-		if rate, ok := readKept(r, r.Phases[phase]); ok {
+		if rate, ok := readPhase(r, phase); ok {
 			row[Throughput+"."+phase] = Value{Number: rate}
 		}
 	}
@@ -203,6 +217,15 @@ func readThroughput(r *result.Result) Row {
 		return Row{Throughput: {Number: rate}}
 	}
 	return nil
+}
+
+// readPhase returns the throughput of a phase. Before the faults, it includes the messages that these destroy later.
+func readPhase(r *result.Result, phase string) (rate result.Number, ok bool) {
+	if phase != "steady" {
+		return readKept(r, r.Phases[phase])
+	}
+	rate, ok = r.Phases[phase]["throughput"]
+	return rate, ok && !rate.IsNever()
 }
 
 // readKept returns kept_throughput. Results of releases without it have the same figure as throughput, unless they lost messages.

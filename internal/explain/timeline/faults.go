@@ -18,7 +18,7 @@ func (b *builder) faults() {
 		if f.Operation {
 			if f.From >= 0 && f.Action != "wait" {
 				text := Operation(b.run.Model, &f)
-				b.add(entry{at: f.From, kind: result.MomentOperation, weight: essential, text: text, repeats: text})
+				b.add(entry{at: f.From, kind: result.MomentOperation, fault: f.Name, weight: essential, text: text, repeats: text})
 			}
 			continue
 		}
