@@ -227,7 +227,8 @@ func wordCaption(systems []Benchmark) (sentences []i18n.Text) {
 // arrangeTables returns the tables of some rows, with a title for their names. Side by side, the columns would fit neither a log nor a
 // comment. So a scenario's throughput stands below its other results, and the failures of an audit stand last.
 func arrangeTables(subject i18n.Text, rows []benchtable.Row) []*benchtable.Table {
-	results, rates, failures := &benchtable.Table{Subject: subject}, &benchtable.Table{Subject: subject}, &benchtable.Table{Subject: subject}
+	results, rates := &benchtable.Table{Subject: subject}, &benchtable.Table{Subject: subject}
+	failures := &benchtable.Table{Subject: subject}
 	for _, row := range rows {
 		if row.Results == nil && row.Healthy.Value == nil {
 			failures.Rows = append(failures.Rows, row)

@@ -148,21 +148,28 @@ func (a axis) drawMarks(st style, r *result.Result) []string {
 	return texts
 }
 
-// listMarks returns the marks of a run in order of time. A fault that hits several hosts at once has one.
+// listMarks returns the marks of a run in order of time. The occurrences of a fault share one if no cell is free between them.
 func (a axis) listMarks(r *result.Result) (marks []mark) {
-	add := func(name string, from, to result.Number) {
-		if m := (mark{name, a.locate(from), a.locate(to)}); from >= 0 && from < a.end && !slices.Contains(marks, m) {
-			marks = append(marks, m)
+	latest := map[string]int{} // for each fault, an index of marks
+	add := func(fault, name string, from, to result.Number) {
+		m := mark{name, a.locate(from), a.locate(to)}
+		i, isKnown := latest[fault]
+		switch {
+		case from < 0 || from >= a.end || slices.Contains(marks, m):
+		case isKnown && m.first <= marks[i].last+1:
+			marks[i].last = max(marks[i].last, m.last)
+		default:
+			latest[fault], marks = len(marks), append(marks, m)
 		}
 	}
 	for _, f := range r.Faults {
 		if f.TookHold {
-			add(f.Action, f.From, f.To)
+			add(f.Name, f.Action, f.From, f.To)
 		}
 	}
 	for _, o := range r.Operations {
 		if o.Do != "wait" {
-			add(o.Do, o.At, o.At)
+			add("do "+o.Do, o.Do, o.At, o.At)
 		}
 	}
 	slices.SortStableFunc(marks, func(x, y mark) int { return x.first - y.first })

@@ -72,7 +72,8 @@ func (t *table) describeAvailability(m *Matrix, part *MatrixTable) {
 	}
 
 	slo := t.say("the SLO")
-	if slos = slices.Compact(slos); len(slos) == 1 && slos[0] > 0 {
+	slos = slices.Compact(slos)
+	if len(slos) == 1 && slos[0] > 0 {
 		slo = t.say("%s s", slos[0].String())
 	}
 	part.Heading = t.say("Availability")

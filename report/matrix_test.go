@@ -253,7 +253,8 @@ func arrangeCases(results ...*result.Result) *result.File {
 }
 
 func TestAMatrixTellsWhatAnySeedHas(t *testing.T) {
-	late, stuck, invalid := withSeeds(draw{writes: 9}, draw{writes: 20, lost: 1}), withSeeds(draw{}, draw{}), withSeeds(draw{}, draw{})
+	late := withSeeds(draw{writes: 9}, draw{writes: 20, lost: 1})
+	stuck, invalid := withSeeds(draw{}, draw{}), withSeeds(draw{}, draw{})
 	late.Metrics["write_availability"] = result.Int(90)
 	late.Spread.Runs[0].Metrics["read_availability"] = result.Int(78)
 	stuck.Spread.Runs[0].Stuck = result.Text{En: "split"}

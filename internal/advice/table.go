@@ -220,7 +220,8 @@ func (t *table) try(m models.Cure, figures []impact.Figure, rivals []row) bool {
 		return false
 	}
 
-	if r.rejection = t.findDanger(r); !r.rejection.IsZero() {
+	r.rejection = t.findDanger(r)
+	if !r.rejection.IsZero() {
 		t.unsafe = append(t.unsafe, r)
 		return false
 	}

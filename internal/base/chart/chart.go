@@ -69,7 +69,8 @@ func (c Chart) HTML() template.HTML {
 func (s Series) draw(b *strings.Builder, x, y Axis, colour string) {
 	var line []string
 	for _, p := range s.Points {
-		px, py, opacity := x.Place(p.X, left, right), y.Place(p.Y, bottom, top), 1
+		px, py := x.Place(p.X, left, right), y.Place(p.Y, bottom, top)
+		opacity := 1
 		if p.Hollow {
 			opacity = 0
 		}

@@ -31,7 +31,7 @@ func (c *composer) listWaitLines(findings []finding) (lines []timedLine) {
 	for i, p := range c.told {
 		line := p.word(c.Chosen)
 		c.Waits = append(c.Waits, line)
-		if i > 0 && p.label == LabelReadsDown && c.told[i-1].label == LabelWritesDown && len(p.causes) > 0 && p.follows(c.told[i-1]) {
+		if i > 0 && p.hasCausesOf(c.told[i-1]) {
 			line.What = i18n.Textf("%s for the same reason", line.What)
 			line.What, line.Cause = addSentence(line.What, p.wordRepeats()), result.Text{}
 		}
@@ -54,6 +54,13 @@ func listOtherIncidents(r *result.Result, findings []finding) (list []*result.In
 		list = sliceutil.AppendNew(list, lag)
 	}
 	return list
+}
+
+// hasCausesOf reports whether an outage of reads has just the causes of one of writes. That consumers have nothing to read does not
+// say what holds up their messages, if writes have several causes or are only partly down.
+func (p *period) hasCausesOf(writes *period) bool {
+	isAmbiguous := p.hasIdleReads && (len(writes.causes) > 1 || impact.Exceeds(result.Int(100), writes.share))
+	return p.label == LabelReadsDown && writes.label == LabelWritesDown && len(p.causes) > 0 && p.follows(writes) && !isAmbiguous
 }
 
 // findPlace returns the time by which the line of a period is sorted. Reads that stop with writes are told after them.
