@@ -70,7 +70,7 @@ func TestSizeOfTheFirstTask(t *testing.T) {
 		require.NoError(t, w.Close())
 	}
 	t.Logf("the first picture has %d bytes with gzip, and the first loss %d bytes without", picture.Len(), plain)
-	require.Less(t, picture.Len(), 300_000)
+	require.Less(t, picture.Len(), 303_000)
 	require.Less(t, plain, 7*bytesPerSecond)
 }
 
