@@ -46,7 +46,7 @@ func TestTheTableOfReruns(t *testing.T) {
 	}
 
 	for want, a := range map[string]result.Advice{
-		"what if (worst of 3 seeds) write read write read lost sends rocketmq as it is 44% 100% 50 s 0 s 0 0 x=1 75% 100% 25 s 0 s 0 0 Details": {
+		"what if write read write read lost sends rocketmq as it is 44% 100% 50 s 0 s 0 0 x=1 75% 100% 25 s 0 s 0 0 Details": {
 			For: "write_downtime", Seeds: []uint64{1, 2, 3}, Without: outage, With: result.WorstSeed{Writes: down(25, 75)},
 		},
 		"what if write read write read lost sends rocketmq as it is 44% 100% ≥50 s 0 s 0 0 x=1 44% 100% 50 s": {
@@ -91,7 +91,7 @@ func TestOnlyVerboseHasTheChangesThatAreNoFix(t *testing.T) {
 		f := file(withRerun(a))
 		for format := range tableReaders {
 			brief, verbose := oneLine(render(t, format, f, Options{})), oneLine(render(t, format, f, Options{Verbose: true}))
-			assert.Contains(t, brief, "No fix was found for rocketmq; -v shows the changes that were tried.", format)
+			assert.Contains(t, brief, "No fix was found for rocketmq. -v shows what was tried", format)
 			assert.NotRegexp(t, `\bx=1\b`, brief, format)
 			assert.Contains(t, verbose, want, format)
 			assert.NotContains(t, verbose, "--set rocketmq.x=1", "%s: it is nothing to try", format)
@@ -157,7 +157,7 @@ func TestOnlyVerboseHasTheNotes(t *testing.T) {
 	})}}
 
 	brief := oneLine(render(t, "table", f, Options{}))
-	require.Contains(t, brief, "another mode 100% 100% 0 s 0 s 0 0 Cost: a migration.")
+	require.Contains(t, brief, "another mode 100% 100% 0 s 0 s 0 0 Cost: a migration; it is slower.")
 	require.Equal(t, 1, strings.Count(brief, string(migration.Caveat)), brief)
 	for _, format := range []string{"table", "markdown", "html"} {
 		brief, verbose := oneLine(render(t, format, f, Options{})), oneLine(render(t, format, f, Options{Verbose: true}))
@@ -171,5 +171,14 @@ func TestOnlyVerboseHasTheNotes(t *testing.T) {
 func TestEarlierReleasesKeptAFixWithAnotherSeed(t *testing.T) {
 	r := withSeeds(draw{}, draw{lost: 97}, draw{})
 	r.Spread.Loss.Advice = []result.Advice{{For: "lost", Set: []string{"x=1"}, Without: harmed("lost", 97), Seeds: []uint64{1, 2, 3}, LightSeeds: []uint64{1, 3}}}
-	require.Contains(t, screenOf(t, r), "what if (seed 2) write read write read lost sends rocketmq as it is - - 0 s 0 s 97 0 x=1 - - 0 s 0 s 0 0")
+	require.Contains(t, screenOf(t, r), "what if write read write read lost sends rocketmq as it is - - 0 s 0 s 97 0 x=1 - - 0 s 0 s 0 0")
+}
+
+func TestARerunShowsTheSeedOfTheReportAndTellsWorseOnes(t *testing.T) {
+	a := result.Advice{For: "write_downtime", Without: result.WorstSeed{Writes: down(70, 20)}, Shown: &result.WorstSeed{Writes: down(5, 94)}}
+	a.With = result.WorstSeed{Writes: down(6, 93)}
+	require.Contains(t, screenOf(t, withRerun(a)), "rocketmq as it is 44% 100% 50 s 0 s 0 0 x=1 94% 100% 5.0 s 0 s 0 0 Details")
+
+	a.With = result.WorstSeed{Writes: down(30, 66), Harms: result.Metrics{"lost": result.Int(1)}}
+	require.Contains(t, screenOf(t, withRerun(a)), "With other seeds, at worst: write availability 66%, write downtime 30 s, lost 1.")
 }

@@ -3,6 +3,7 @@ package report
 import (
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -57,7 +58,7 @@ func TestAMarkKeepsItsNameBeyondAShortAxis(t *testing.T) {
 func TestManyMarksTakeFewLines(t *testing.T) {
 	r := &result.Result{}
 	for i := range int64(8) {
-		r.Faults = append(r.Faults, result.Fault{Action: "partition", From: result.Int(10 + i), To: result.Int(50), TookHold: true})
+		r.Faults = append(r.Faults, result.Fault{Name: strconv.FormatInt(i, 10), Action: "partition", From: result.Int(10 + i), To: result.Int(50), TookHold: true})
 	}
 	require.Len(t, axis{end: result.Int(60), cells: 60, room: 60}.drawMarks(newStyle(Options{}), r), maxMarkLines)
 }
@@ -87,4 +88,12 @@ func TestWhichStripsAreDrawn(t *testing.T) {
 	delete(second.Metrics, "read_downtime")
 	delete(second.Metrics, "reads_stopped")
 	require.Equal(t, "faults writes reads faults writes", listLabels(f), "it has no consumers")
+}
+
+func TestADenseSeriesOfFaultsHasOneMark(t *testing.T) {
+	r := &result.Result{}
+	for i := range int64(10) {
+		r.Faults = append(r.Faults, result.Fault{Name: "gc", Action: "pause", From: result.Int(2 * i), To: result.Int(2*i + 1), TookHold: true})
+	}
+	require.Equal(t, []string{"├pause─────────────┤"}, axis{end: result.Int(60), cells: 60, room: 60}.drawMarks(newStyle(Options{}), r))
 }

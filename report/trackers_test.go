@@ -10,7 +10,7 @@ import (
 	"github.com/mqsim/mqsim/result"
 )
 
-func TestTheHistoryHasTheRowOfTheWorstSeedAndNothingElse(t *testing.T) {
+func TestTheHistoryHasTheWorstOfEachColumnAndNothingElse(t *testing.T) {
 	run := func(seed uint64, downtime, during int64) *result.Result {
 		rate := func(n int64) result.Metrics {
 			return result.Metrics{"kept_throughput": result.Int(n), "throughput": result.Int(n)}
@@ -47,5 +47,5 @@ func TestTheHistoryHasTheRowOfTheWorstSeedAndNothingElse(t *testing.T) {
 		"crash / kafka / time_per_message_during 1000000 us 250000..1000000",
 		"crash / kafka / time_per_message_after 100000 us",
 	}, got)
-	require.Equal(t, "write availability 70%\nseed 2 of the seeds 1..3", all[0].Extra)
+	require.Equal(t, "write availability 70%\nworst of the seeds 1..3", all[0].Extra)
 }
