@@ -164,7 +164,7 @@ func (a axis) listMarks(r *result.Result) (marks []mark) {
 	}
 	for _, f := range r.Faults {
 		if f.TookHold {
-			add(f.Name, f.Action, f.From, f.To)
+			add(f.Name+" "+f.Action, f.Action, f.From, f.To)
 		}
 	}
 	for _, o := range r.Operations {

@@ -48,7 +48,8 @@ func glossary() []meaning {
 		{append(columnWords("peak_lag"), labelLag), "The highest number of acknowledged messages that one subscriber had yet to process. See peak_lag."},
 		{words{labelGap}, "The longest outage, even if it hit only one partition, queue or client. " +
 			"See write_outage and read_outage."},
-		{append(pageWords("KeyLost"), columnWords("lost")...), "Messages that were acknowledged, were delivered to no consumer, and can no longer be read from the cluster."},
+		{append(pageWords("KeyLost"), columnWords("lost")...),
+			"Messages that were acknowledged, were delivered to no consumer, and can no longer be read from the cluster."},
 		{append(columnWords("expired"), "expired", "dropped"), "Acknowledged messages that a configured TTL, length limit or retention removed before any " +
 			"consumer received them. The metric lost includes them."},
 		{columnWords("skipped"), "Acknowledged messages that are still in the cluster, but that a consumer group skipped and never received."},
@@ -75,14 +76,17 @@ func glossary() []meaning {
 			"A period in which messages still got through, but later than the SLO allows, or not all of them."},
 		{words{labelCauses}, "The summary table of a scenario with cases has the worst seed of each system. " +
 			"This command prints the whole report of one cell, with its downtime and causes."},
-		{columnWords("weak_acks"), "Sends that RocketMQ stored but for which it returned a status other than SEND_OK, such as FLUSH_SLAVE_TIMEOUT: the required flush or replication had not completed."},
+		{columnWords("weak_acks"),
+			"Sends that RocketMQ stored but for which it returned a status other than SEND_OK, such as " +
+				"FLUSH_SLAVE_TIMEOUT: the required flush or replication had not completed."},
 		{columnWords("waiting"), "Acknowledged messages that were still in a consumer group's backlog when the run ended."},
 		{columnWords("duplicates"), "Messages that one consumer group received more than once."},
 		{append(columnWords("reordered"), "reordered"), "Messages that were delivered after a later message from the same producer to the same partition."},
 		{columnWords("write_availability", "read_availability"), "The percentage of messages that were acknowledged (writes) or processed (reads) within the SLO " +
 			"of their scheduled send time. See write_availability and read_availability."},
-		{append(pageWords("LatencyChart"), labelLatency, labelMedianLatency), "The time from a message's scheduled send time to its acknowledgement: the median and the 99th " +
-			"percentile. The latter is a lower bound, because real brokers also pause and stall."},
+		{append(pageWords("LatencyChart"), labelLatency, labelMedianLatency),
+			"The time from a message's scheduled send time to its acknowledgement: the median and the 99th " +
+				"percentile. The latter is a lower bound, because real brokers also pause and stall."},
 		{words{labelAmplification}, "Bytes sent between servers per byte of acknowledged messages."},
 		{append(pageWords("RateChart", "KeyDelivered", "KeyDue", "KeyBurst"), labelAcked),
 			"The rate of scheduled, acknowledged and delivered messages over time. A message counts only at its first delivery. " +
@@ -91,8 +95,9 @@ func glossary() []meaning {
 			"and is the median of their medians, or the highest of their 99th percentiles."},
 		{append(pageWords("Timeline"), labelCause), "Each system's faults, cluster reactions, downtime and effects on messages, in chronological order. " +
 			"A cause is what blocked the affected partition in this run; the setting in brackets controls that cause."},
-		{words{labelWhatIf, labelAsItIs, labelChange, labelTry}, "Each row is a rerun of the same faults after one change, with the seed of the report. A fix has to hold on all seeds. " +
-			"The command shows a run with the first fix beside the original."},
+		{words{labelWhatIf, labelAsItIs, labelChange, labelTry},
+			"Each row is a rerun of the same faults after one change, with the seed of the report. A fix has to hold on all seeds. " +
+				"The command shows a run with the first fix beside the original."},
 		{words{labelCost, labelNote, labelDocs}, "Cost: the trade-off of a fix. Note: what has to hold for it to be safe. Docs: the vendor's page on a migration."},
 		{slices.Sorted(maps.Values(endings)), "How the downtime ended: another server took over, " +
 			"the same server recovered, the fault ended, or the clients retried."},

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/mqsim/mqsim/internal/base/i18n"
 	"github.com/mqsim/mqsim/internal/base/layout"
 	"github.com/mqsim/mqsim/internal/explain/summary"
 	"github.com/mqsim/mqsim/result"
@@ -15,10 +14,7 @@ import (
 // The lengths of a strip.
 const minStrip, maxStrip = 10, 60
 
-var (
-	sides      = []result.Side{result.WriteSide, result.ReadSide}
-	sideLabels = map[result.Side]i18n.Msg{result.WriteSide: labelWrites, result.ReadSide: labelReads}
-)
+var sides = []result.Side{result.WriteSide, result.ReadSide}
 
 // strip is a line on the time axis, between its labels and its note.
 type strip struct {

@@ -107,6 +107,7 @@ func (j job) advise(ctx context.Context, d *judged, seeds []*result.Result, chan
 		Others:        sliceutil.Filter(seeds, func(r *result.Result) bool { return r != d.res }),
 		Candidates:    advice.ListCandidates(d.mitigations, j.sc, j.sys, d.res, defects),
 		Recommended:   d.recommended,
+		Allowed:       j.sc.ListAllowedProblems(j.sys.Name),
 		Configuration: changed.describe,
 		Run:           func(set []string, seeds ...uint64) []*result.Result { return changed.runSeeds(ctx, set, seeds) },
 		LosesInPause:  func(set []string, length sim.Time) bool { return changed.losesInPause(ctx, set, length) },

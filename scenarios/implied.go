@@ -19,7 +19,7 @@ func (s *Scenario) HasChecks() bool {
 // ImplyChecks makes each system fail on any problem that the file does not allow.
 func (s *Scenario) ImplyChecks() {
 	for _, sys := range s.Systems {
-		sys.Allowance = &checker.Allowance{Kinds: slices.Concat(s.allowed["all"], s.allowed[sys.Name])}
+		sys.Allowance = &checker.Allowance{Kinds: s.ListAllowedProblems(sys.Name)}
 		for _, e := range sys.Expect {
 			mayNeverRun := e.Seed != nil && *e.Seed != s.Seed
 			if e.DemandsHarm() && !mayNeverRun {
@@ -27,6 +27,11 @@ func (s *Scenario) ImplyChecks() {
 			}
 		}
 	}
+}
+
+// ListAllowedProblems returns the kinds that allowProblems names for a system.
+func (s *Scenario) ListAllowedProblems(system string) []result.ObjectionKind {
+	return slices.Concat(s.allowed["all"], s.allowed[system])
 }
 
 // readAllowedProblems reads the kinds of problems that fail no run, by the name of a system or under "all".

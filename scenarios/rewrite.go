@@ -25,6 +25,8 @@ type Changes struct {
 	Faults [][]Key
 	// KeepExpect keeps the expectations, which then judge the changed scenario.
 	KeepExpect bool
+	// KeepAllowed keeps allowProblems even without them.
+	KeepAllowed bool
 }
 
 // Key is one key of an entry with its value in YAML.
@@ -50,6 +52,8 @@ func Rewrite(file string, data []byte, c Changes) (text []byte, problems Problem
 	}
 	if !c.KeepExpect {
 		drop(root, "expect")
+	}
+	if !c.KeepExpect && !c.KeepAllowed {
 		drop(root, "allowProblems")
 	}
 	if c.Name != "" {

@@ -32,6 +32,8 @@ type Subject struct {
 	Others []*result.Result
 	// Candidates are in order of preference. Recommended has the parts of the broker's recommended setup.
 	Candidates, Recommended []models.Cure
+	// Allowed are the problems that do not fail the run.
+	Allowed []result.ObjectionKind
 	// CountAckReplicas returns how few replicas can have a message when the changed system acknowledges it.
 	CountAckReplicas func(set []string) int
 	// Configuration returns a text that identifies the system after some changes; "" if the scenario does not admit them.
@@ -96,7 +98,7 @@ func Tabulate(subject Subject, full bool) (helpful, rejected []result.Advice) {
 	if i := slices.IndexFunc(t.helpful, func(r row) bool { return r.beats(t.unchanged, losses) }); i > 0 {
 		t.helpful = slices.Concat(t.helpful[i:i+1], t.helpful[:i], t.helpful[i+1:])
 	}
-	slices.SortStableFunc(t.helpful, func(a, b row) int { return len(a.worst.Problems) - len(b.worst.Problems) })
+	slices.SortStableFunc(t.helpful, func(a, b row) int { return t.countProblems(a) - t.countProblems(b) })
 
 	for _, r := range t.helpful {
 		helpful = append(helpful, t.listEffects(r)...)
@@ -108,6 +110,9 @@ func Tabulate(subject Subject, full bool) (helpful, rejected []result.Advice) {
 	}
 	return helpful, rejected
 }
+
+// countProblems counts the kinds with which a row fails the check of the run.
+func (t *table) countProblems(r row) int { return len(sliceutil.Without(r.worst.Problems, t.Allowed)) }
 
 func (t *table) newRow(m models.Cure, runs []*result.Result) row {
 	r := row{Cure: m, runs: runs, worst: impact.MeasureHighest(runs...)}
@@ -147,7 +152,7 @@ func isGrave(f impact.Figure) bool { return f.Rank <= impact.RankFailed }
 // tryCombined adds a row with the changes of all rows, if that ends the problems which each leaves alone. It reports whether it has.
 // The recommended setup would otherwise come first, with changes that the run does not need.
 func (t *table) tryCombined(causes []cause) bool {
-	hasNoProblem := func(r row) bool { return len(r.worst.Problems) == 0 }
+	hasNoProblem := func(r row) bool { return t.countProblems(r) == 0 }
 	if len(t.helpful) < 2 || slices.ContainsFunc(t.helpful, hasNoProblem) {
 		return false
 	}

@@ -330,3 +330,9 @@ func TestTheFiguresOfALossAreThoseOfASeedThatHasIt(t *testing.T) {
 	require.Equal(t, result.Int(104), helpful[0].Before)
 	require.Equal(t, []uint64{2, 1}, helpful[0].Seeds)
 }
+
+func TestAnAllowedProblemDoesNotLowerARow(t *testing.T) {
+	s := subjectOf(outcome{down: 30, exits: true}, "a b", map[string]outcome{"a=1": {down: 1, exits: true}, "b=1": {down: 10}})
+	s.Candidates, s.Allowed = []models.Cure{against("a=1"), against("b=1")}, []result.ObjectionKind{"exited"}
+	require.Equal(t, []string{"a=1", "b=1"}, rowsOf(s, false))
+}

@@ -44,6 +44,7 @@ func changes(r *Request, s scenarios.Entry) (shared, own scenarios.Changes, err 
 	}
 	if r.Advice { // so that a fix names the streams of its system
 		own.Detach, own.OwnStreams = slices.Clone(r.Systems), slices.Clone(r.Systems)
+		shared.KeepAllowed, own.KeepAllowed = true, true // fixes are ranked as mqsim run ranks them
 	}
 	before := strings.Count(string(s.Data), "name: "+faultName) // of a copy that is changed again
 	for i := range r.Edits {

@@ -210,6 +210,9 @@ func (s *share) wordStorage() (text result.Text) {
 
 // isPartOfWaits reports whether most messages failed or stayed unread during the told waits, or for their reasons.
 func (c *composer) isPartOfWaits(f finding, shares []*share) bool {
+	if f.Harm == result.HarmWeak { // only releases before 0.9.0 have periods of them
+		return f.Run == c.Chosen && slices.ContainsFunc(c.told, func(p *period) bool { return p.label == labelWeakAcks })
+	}
 	if f.Harm != result.HarmFailed && f.Harm != result.HarmWaiting {
 		return false
 	}

@@ -30,7 +30,9 @@ func (c *composer) listWaitLines(findings []finding) (lines []timedLine) {
 	slices.SortStableFunc(c.told, func(a, b *period) int { return a.findPlace().Cmp(b.findPlace()) })
 	for i, p := range c.told {
 		line := p.word(c.Chosen)
-		c.Waits = append(c.Waits, line)
+		if isEcho := p.hasIdleReads && len(p.causes) == 1; p.isLongestOf(c.told) && !isEcho { // another line has its cause
+			c.Waits = append(c.Waits, p.keepMainCause().word(c.Chosen))
+		}
 		if i > 0 && p.hasCausesOf(c.told[i-1]) {
 			line.What = i18n.Textf("%s for the same reason", line.What)
 			line.What, line.Cause = addSentence(line.What, p.wordRepeats()), result.Text{}
@@ -54,6 +56,20 @@ func listOtherIncidents(r *result.Result, findings []finding) (list []*result.In
 		list = sliceutil.AppendNew(list, lag)
 	}
 	return list
+}
+
+// isLongestOf reports whether no other period with the same label weighs more.
+func (p *period) isLongestOf(all []*period) bool {
+	return !slices.ContainsFunc(all, func(other *period) bool { return other.label == p.label && compareWeights(other, p) < 0 })
+}
+
+// keepMainCause returns a copy of a period with only the cause that held longest.
+func (p *period) keepMainCause() *period {
+	brief := *p
+	if len(p.causes) > 1 {
+		brief.causes = []result.Reason{slices.MaxFunc(p.causes, func(a, b result.Reason) int { return (a.To - a.From).Cmp(b.To - b.From) })}
+	}
+	return &brief
 }
 
 // hasCausesOf reports whether an outage of reads has just the causes of one of writes. That consumers have nothing to read does not

@@ -30,7 +30,7 @@ type Summary struct {
 	// Messages is the part of the heading that says what became of the messages. IsLossFree says that it is "no message was lost".
 	Messages   result.Text
 	IsLossFree bool
-	// Waits has the lines on outages and slow service, and Losses those on losses.
+	// Waits has the lines on the longest outage or slow service of each kind with its main cause, and Losses those on losses.
 	Waits, Losses []result.BlockLine
 }
 

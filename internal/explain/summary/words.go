@@ -105,10 +105,7 @@ func NameSetting(setting string) string {
 	return setting
 }
 
-var (
-	sides     = []result.Side{result.WriteSide, result.ReadSide}
-	sideNames = map[result.Side]i18n.Msg{result.WriteSide: "writes", result.ReadSide: "reads"}
-)
+var sideNames = map[result.Side]i18n.Msg{result.WriteSide: "writes", result.ReadSide: "reads"}
 
 // Punctuation.
 const (
