@@ -115,17 +115,17 @@ func (p cellPrediction) judgeDowntime(actual cellFigures) agreement {
 	}
 
 	stuck := p.findWorst().Stuck
-	isRace := slices.ContainsFunc(p.Seeds, func(f cellFigures) bool { return f.Stuck == nobody })
+	isRace := slices.ContainsFunc(p.Seeds, func(f cellFigures) bool { return f.Stuck == noTraffic })
 
 	// Being stuck takes the place of the seconds, as far as it holds for both.
 	both := min(stuck, actual.Stuck)
-	if both == nobody && !p.accepts(actual, func(f cellFigures) result.Number { return f.Longest }) {
+	if both == noTraffic && !p.accepts(actual, func(f cellFigures) result.Number { return f.Longest }) {
 		return differs
 	}
-	if both < everybody && !p.accepts(actual, func(f cellFigures) result.Number { return max(f.Stopped, briefStop) }) {
+	if both < allTraffic && !p.accepts(actual, func(f cellFigures) result.Number { return max(f.Stopped, briefStop) }) {
 		return differs
 	}
-	return judgePresence(stuck > nobody, actual.Stuck > nobody, isRace)
+	return judgePresence(stuck > noTraffic, actual.Stuck > noTraffic, isRace)
 }
 
 // judgePresence compares whether the table and the real run have a harm at all.

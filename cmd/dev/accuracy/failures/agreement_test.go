@@ -32,17 +32,17 @@ func TestAgreement(t *testing.T) {
 		"one run hits the race":            {runs{lose(5, 0)}, runs{none, lose(1, 0), none}, standing{}},
 		"one run of three loses":           {runs{none}, runs{none, lose(1, 0), none}, standing{Loss: differs}},
 
-		"at the tolerance":             {runs{wait(36, 0, 0), wait(40, 0, 0)}, runs{wait(26, 0, 0), wait(50, 0, 0)}, standing{}},
-		"above it":                     {runs{wait(36, 0, 0), wait(40, 0, 0)}, runs{wait(51, 0, 0)}, standing{Downtime: differs}},
-		"below it":                     {runs{wait(36, 0, 0), wait(40, 0, 0)}, runs{wait(25, 0, 0)}, standing{Downtime: differs}},
-		"a brief stop of all":          {runs{wait(40, 0, 0)}, runs{wait(40, 2, 0)}, standing{}},
-		"all are down, and not some":   {runs{wait(40, 0, 0)}, runs{wait(40, 9, 0)}, standing{Downtime: differs}},
-		"stuck for any time":           {runs{wait(50, 50, everybody)}, runs{wait(90, 90, everybody)}, standing{}},
-		"some stuck, beside a stop":    {runs{wait(170, 10, somebody)}, runs{wait(170, 30, somebody)}, standing{Downtime: differs}},
-		"stuck, and not predicted":     {runs{wait(44, 0, 0)}, runs{wait(45, 0, somebody)}, standing{Downtime: differs}},
-		"not stuck, though it must be": {runs{wait(45, 0, somebody)}, runs{wait(44, 0, 0)}, standing{Downtime: differs}},
-		"not stuck, but all are down":  {runs{wait(170, 10, somebody), wait(30, 10, 0)}, runs{wait(120, 120, 0)}, standing{Downtime: differs}},
-		"not stuck, like another seed": {runs{wait(170, 0, somebody), wait(30, 0, 0)}, runs{wait(30, 0, 0)}, standing{Downtime: notReproduced}},
+		"at the tolerance":               {runs{wait(36, 0, 0), wait(40, 0, 0)}, runs{wait(26, 0, 0), wait(50, 0, 0)}, standing{}},
+		"above it":                       {runs{wait(36, 0, 0), wait(40, 0, 0)}, runs{wait(51, 0, 0)}, standing{Downtime: differs}},
+		"below it":                       {runs{wait(36, 0, 0), wait(40, 0, 0)}, runs{wait(25, 0, 0)}, standing{Downtime: differs}},
+		"a brief stop of all":            {runs{wait(40, 0, 0)}, runs{wait(40, 2, 0)}, standing{}},
+		"all are down, and not some":     {runs{wait(40, 0, 0)}, runs{wait(40, 9, 0)}, standing{Downtime: differs}},
+		"no recovery, for any time":      {runs{wait(50, 50, allTraffic)}, runs{wait(90, 90, allTraffic)}, standing{}},
+		"no recovery, and a full outage": {runs{wait(170, 10, someTraffic)}, runs{wait(170, 30, someTraffic)}, standing{Downtime: differs}},
+		"no recovery, unpredicted":       {runs{wait(44, 0, 0)}, runs{wait(45, 0, someTraffic)}, standing{Downtime: differs}},
+		"recovery, unpredicted":          {runs{wait(45, 0, someTraffic)}, runs{wait(44, 0, 0)}, standing{Downtime: differs}},
+		"recovery, but a full outage":    {runs{wait(170, 10, someTraffic), wait(30, 10, 0)}, runs{wait(120, 120, 0)}, standing{Downtime: differs}},
+		"recovery, as on another seed":   {runs{wait(170, 0, someTraffic), wait(30, 0, 0)}, runs{wait(30, 0, 0)}, standing{Downtime: notReproduced}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var actual []*cellRun

@@ -168,7 +168,7 @@ func wordRange(show result.Show, all []cellFigures) i18n.Text {
 	}
 
 	pattern := i18n.Text{En: "longest outage %s (of all clients: %s) and %s", Zh: "最长中断 %s（全部客户端：%s），%s"}
-	if slices.ContainsFunc(all, func(f cellFigures) bool { return f.Stuck > nobody }) {
+	if slices.ContainsFunc(all, func(f cellFigures) bool { return f.Stuck > noTraffic }) {
 		pattern = format(i18n.Text{En: "down for the whole fault, %s", Zh: "故障期间始终中断，%s"}, pattern)
 	}
 	return format(pattern, span("write_outage", func(f cellFigures) result.Number { return f.Longest }),

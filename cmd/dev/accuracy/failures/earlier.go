@@ -21,7 +21,7 @@ func criterionOf(metric string) verify.Criterion {
 	return scored[slices.IndexFunc(scored, func(f verify.Criterion) bool { return f.Metric == metric })]
 }
 
-// sameMeaning has today's names for each redefined metric whose meaning is still measured. A stop of everybody is an outage too, which
+// sameMeaning has today's names for each redefined metric whose meaning is still measured. A stop of all clients is an outage too, which
 // the earlier downtime could miss. The earlier read_downtime is not here, because it left out the time in which writes were down.
 var sameMeaning = map[string][]string{
 	"write_downtime": {"write_outage"}, "writes_stopped": {"writes_stopped", "write_outage"},

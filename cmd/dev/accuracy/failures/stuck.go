@@ -13,9 +13,9 @@ import (
 type reach int
 
 const (
-	nobody reach = iota
-	somebody
-	everybody
+	noTraffic reach = iota
+	someTraffic
+	allTraffic
 )
 
 // longFault is from when on a fault outlasts an ordinary failover. Service that returns after a shorter one may not have waited for it.
@@ -37,9 +37,9 @@ func measureStuckSide(r *result.Result, incidents []result.Incident, side result
 		switch waited := measureWaitForRepair(r, in); {
 		case impact.Exceeds(longFault, waited): // the first message waits from a little after the fault
 		case s.Stopped.Length+result.Int(1) >= waited:
-			return everybody
+			return allTraffic
 		default:
-			worst = somebody
+			worst = someTraffic
 		}
 	}
 	return worst
