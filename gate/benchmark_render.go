@@ -213,7 +213,7 @@ func wordCaption(systems []Benchmark) (sentences []i18n.Text) {
 		sentences = append(sentences, i18n.Pluralf(seeds, "Each result is that of the system's worst case, with %d seed.",
 			"Each result is that of the system's worst case, on the worst of up to %d seeds.", seeds))
 	case cases == 1:
-		sentences = append(sentences, i18n.Pluralf(seeds, "The results are those of %d seed.", "The results are those of the worst of up to %d seeds.", seeds))
+		sentences = append(sentences, i18n.Pluralf(seeds, "The results are those of %d seed.", "Each result is the worst of up to %d seeds.", seeds))
 	}
 	if !slices.ContainsFunc(systems, func(b Benchmark) bool { return !b.isOfNewScenario }) {
 		sentences = append(sentences, i18n.T("The scenario is new, so it is judged by its expectations alone."))
